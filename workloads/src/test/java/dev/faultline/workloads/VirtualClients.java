@@ -52,9 +52,14 @@ public final class VirtualClients<S extends Service> implements Recorder {
     /** @param connect opens a process's connection to the node of that number, from 1 */
     public VirtualClients(
             Workload<S> workload, Shape shape, Map<String, String> given, IntFunction<S> connect, long seed) {
+        this(workload, shape, Options.resolve(workload.options(), given), connect, seed);
+    }
+
+    /** The same with options that the workload has on some systems only. */
+    public VirtualClients(Workload<S> workload, Shape shape, Options options, IntFunction<S> connect, long seed) {
         this.workload = workload;
         this.shape = shape;
-        this.options = Options.resolve(workload.options(), given);
+        this.options = options;
         this.connect = connect;
         this.seed = new Seed(seed);
         this.dice = this.seed.fork("world").dice();

@@ -24,6 +24,10 @@ final class QueueFates {
     private static final int NONE = Deliveries.NONE;
 
     final Operations operations;
+
+    /** Whether a message leaves the queue only after somebody was told it. */
+    private final boolean keepsUntilTold;
+
     private final ElementNumbers numbers = new ElementNumbers();
     private final IntArrayList asked = new IntArrayList();
     private final Deliveries deliveries;
@@ -55,7 +59,8 @@ final class QueueFates {
 
     int acknowledged;
 
-    private QueueFates(Operations operations) {
+    private QueueFates(Operations operations, boolean keepsUntilTold) {
+        this.keepsUntilTold = keepsUntilTold;
         this.operations = operations;
         this.deliveries = new Deliveries(operations);
         for (int op = 0; op < operations.size(); op++) {
@@ -74,8 +79,8 @@ final class QueueFates {
      *
      * @throws MalformedOperation when it is not one of a queue
      */
-    static QueueFates of(History history) {
-        return new QueueFates(history.columns());
+    static QueueFates of(History history, boolean keepsUntilTold) {
+        return new QueueFates(history.columns(), keepsUntilTold);
     }
 
     private void sort(int op) {
@@ -170,7 +175,9 @@ final class QueueFates {
             while (before < takers.size() && operations.invoked()[takers.getInt(before)] < gone) {
                 before++;
             }
-            if (drained < gone) {
+            if (keepsUntilTold) {
+                lost.add(enqueues[i]);
+            } else if (drained < gone) {
                 perhapsDrained.add(enqueues[i]);
             } else if (taken < before) {
                 taken++;

@@ -4,11 +4,14 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A queue out of which everything comes that went in, in whatever order: {@code enqueue m}, {@code dequeue} of a message or of nil, when
@@ -27,27 +30,37 @@ import java.util.Map;
  * <p>An acknowledged message that never came out while nobody found the queue empty may still be in it, and a drain of unknown outcome
  * may have taken anything: UNKNOWN. Near-linear.
  */
-public final class TotalQueueChecker implements Checker {
+public final class TotalQueueChecker implements Checker, TellsLosses {
     private final boolean redelivers;
     private final boolean inOrder;
+    private final boolean keepsUntilTold;
 
     public TotalQueueChecker() {
-        this(false, false);
+        this(false, false, false);
     }
 
-    private TotalQueueChecker(boolean redelivers, boolean inOrder) {
+    private TotalQueueChecker(boolean redelivers, boolean inOrder, boolean keepsUntilTold) {
         this.redelivers = redelivers;
         this.inOrder = inOrder;
+        this.keepsUntilTold = keepsUntilTold;
     }
 
     /** The same for a queue that may deliver a message again: at least once, not exactly once. */
     public TotalQueueChecker redelivers() {
-        return new TotalQueueChecker(true, inOrder);
+        return new TotalQueueChecker(true, inOrder, keepsUntilTold);
+    }
+
+    /**
+     * The same for a queue that {@link #redelivers} until a message is acknowledged, by clients that acknowledge only what the history says
+     * they got: a dequeue or a drain of unknown outcome has taken nothing.
+     */
+    public TotalQueueChecker keepsUntilTold() {
+        return new TotalQueueChecker(true, inOrder, true);
     }
 
     /** The same for a queue in which no message may overtake one that was acknowledged before it was sent. */
     public TotalQueueChecker inOrder() {
-        return new TotalQueueChecker(redelivers, true);
+        return new TotalQueueChecker(redelivers, true, keepsUntilTold);
     }
 
     @Override
@@ -58,7 +71,8 @@ public final class TotalQueueChecker implements Checker {
     @Override
     public String claim() {
         return "every acknowledged message came out " + (redelivers ? "at least once" : "once")
-                + (inOrder ? " and in order" : "") + ", as far as the outcome of dequeues is known";
+                + (inOrder ? " and in order" : "")
+                + (keepsUntilTold ? "" : ", as far as the outcome of dequeues is known");
     }
 
     @Override
@@ -69,9 +83,28 @@ public final class TotalQueueChecker implements Checker {
     @Override
     public Finding find(History history) {
         try {
-            return judge(QueueFates.of(history));
+            return judge(QueueFates.of(history, keepsUntilTold));
         } catch (MalformedOperation e) {
             return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+        }
+    }
+
+    /** Empty unless the fate of every acknowledged message is known. */
+    @Override
+    public Optional<Losses> losses(History history) {
+        try {
+            QueueFates queue = QueueFates.of(history, keepsUntilTold);
+            boolean known = queue.left.isEmpty() && queue.perhapsTaken.isEmpty() && queue.perhapsDrained.isEmpty();
+            return known && queue.acknowledged > 0
+                    ? Optional.of(new Losses(
+                            history.ok("enqueue"),
+                            queue.lost
+                                    .intStream()
+                                    .mapToObj(queue.operations::operation)
+                                    .toList()))
+                    : Optional.empty();
+        } catch (MalformedOperation e) {
+            return Optional.empty();
         }
     }
 

@@ -7,9 +7,11 @@ import static dev.faultline.harness.generator.Generators.mix;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.untilOk;
 
+import dev.faultline.checkers.collections.TotalQueueChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.FifoQueue;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.client.Queues;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
@@ -33,10 +35,17 @@ import org.jspecify.annotations.Nullable;
  * Queues, one for as many clients as there are nodes: all of them enqueue values that nobody else enqueues, and dequeue. Once the cluster
  * has recovered they dequeue until nothing is left, so that what was lost is missing from the order. A dequeue that finds the queue
  * empty says so: nil, which is an answer that must be right, and no failure.
+ *
+ * <p>A queue that delivers again ({@link BrokerQueues}) is no such object. All clients share one, and it must lose nothing and make nothing
+ * up; what is duplicated or reordered is counted.
  */
 public final class Queue implements Workload<Queues> {
     private static final Operation DEQUEUE = Operation.of("dequeue");
     private static final long DRAIN_MAX = 5_000;
+    private static final String QUEUE_IS = "queue-is";
+    private static final String AT_LEAST_ONCE = "at-least-once";
+    private static final String MEANING =
+            "fifo: linearizable; at-least-once: a message may come again, or late, but is never lost";
 
     @Override
     public String name() {
@@ -46,6 +55,21 @@ public final class Queue implements Workload<Queues> {
     @Override
     public List<Option> options() {
         return List.of();
+    }
+
+    /** A service tells by its type which kind it is. Of a client that takes operations as they are, an option does. */
+    @Override
+    public List<Option> options(SystemUnderTest system) {
+        if (system instanceof BrokerQueues.Offered) {
+            return List.of(Option.oneOf(QUEUE_IS, MEANING, AT_LEAST_ONCE));
+        }
+        boolean isOwn =
+                system.options().stream().anyMatch(option -> option.name().equals(QUEUE_IS));
+        return runsOn(system) || isOwn ? options() : List.of(Option.oneOf(QUEUE_IS, MEANING, "fifo", AT_LEAST_ONCE));
+    }
+
+    private static boolean deliversAgain(Options options) {
+        return AT_LEAST_ONCE.equals(options.all().get(QUEUE_IS));
     }
 
     @Override
@@ -60,7 +84,11 @@ public final class Queue implements Workload<Queues> {
 
     @Override
     public void warmUp(Queues queues) throws Exception {
-        queues.dequeue("warm-up");
+        if (queues instanceof BrokerQueues broker) {
+            broker.isEmpty(BrokerQueues.QUEUE);
+        } else {
+            queues.dequeue("warm-up");
+        }
     }
 
     @Override
@@ -70,6 +98,9 @@ public final class Queue implements Workload<Queues> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
+        if (deliversAgain(options)) {
+            return AtLeastOnce.operations();
+        }
         Generator enqueues = repeat(turn -> new Operation("enqueue", turn.ordinal()));
         return concurrentKeys(group(shape.nodes()), queues(shape), queue -> mix(enqueues, repeat(DEQUEUE)));
     }
@@ -77,6 +108,9 @@ public final class Queue implements Workload<Queues> {
     /** Every client dequeues until it has found its queue empty. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
+        if (deliversAgain(options)) {
+            return AtLeastOnce.drain(shape);
+        }
         Generator drain = untilOk(Objects::isNull, limit(DRAIN_MAX, repeat(DEQUEUE)));
         return concurrentKeys(group(shape.nodes()), queues(shape), queue -> eachThread(drain));
     }
@@ -89,6 +123,9 @@ public final class Queue implements Workload<Queues> {
 
     @Override
     public Completion apply(Queues queues, Invocation invocation) throws Exception {
+        if (queues instanceof BrokerQueues broker) {
+            return AtLeastOnce.apply(broker, invocation);
+        }
         List<?> keyed = (List<?>) Objects.requireNonNull(invocation.value());
         String queue = (String) keyed.get(0);
         return switch (invocation.function()) {
@@ -116,7 +153,14 @@ public final class Queue implements Workload<Queues> {
     }
 
     @Override
+    public Set<String> answers() {
+        return Set.of(AtLeastOnce.NOTHING_CAME);
+    }
+
+    @Override
     public Checker checker(Options options) {
-        return Linearizability.of(new FifoQueue()).perKey();
+        return deliversAgain(options)
+                ? new TotalQueueChecker().keepsUntilTold()
+                : Linearizability.of(new FifoQueue()).perKey();
     }
 }

@@ -1,0 +1,69 @@
+package dev.faultline.workloads.queue;
+
+import static dev.faultline.harness.client.BrokerQueues.QUEUE;
+import static dev.faultline.harness.generator.Generators.eachThread;
+import static dev.faultline.harness.generator.Generators.mix;
+import static dev.faultline.harness.generator.Generators.repeat;
+import static dev.faultline.harness.generator.Generators.untilOk;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.Workload.Shape;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Weighted;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.operation.Operation;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * What clients do to one queue that delivers again. While faults come and go nobody can tell that it is empty, so a dequeue to which
+ * nothing comes fails. Only one of the final drain may answer nil.
+ */
+final class AtLeastOnce {
+    static final String NOTHING_CAME = "nothing came";
+
+    /** The argument of the final dequeues. */
+    private static final String DRAIN = "drain";
+
+    /** For a broker to give up on consumers that are gone, and deliver again what they had. */
+    private static final Duration TO_COME_AGAIN = Duration.ofSeconds(90);
+
+    private static final long DRAIN_APART_NANOS_MAX = 20_000_000;
+
+    private AtLeastOnce() {}
+
+    /** More goes in than comes out: a queue that is always empty has nothing to lose. */
+    static Generator operations() {
+        return mix(
+                new Weighted(3, repeat(turn -> new Operation("enqueue", turn.ordinal()))),
+                new Weighted(2, repeat(Operation.of("dequeue"))));
+    }
+
+    /** Every client dequeues, no slower than it worked before, until the broker tells it that the queue is empty. */
+    static Generator drain(Shape shape) {
+        long apart = Math.min(DRAIN_APART_NANOS_MAX, Math.round(1e9 * shape.clients() / shape.rate()));
+        Generator dequeues = repeat(new Operation("dequeue", DRAIN)).delay(Duration.ofNanos(apart));
+        return eachThread(untilOk(Objects::isNull, dequeues))
+                .timeLimit(shape.timeLimit().plus(TO_COME_AGAIN));
+    }
+
+    static Completion apply(BrokerQueues queues, Invocation invocation) throws Exception {
+        // A process that is asked again has had its last answer recorded: after an unknown outcome it would have ended.
+        queues.acknowledge(QUEUE);
+        Object argument = invocation.value();
+        return switch (invocation.function()) {
+            case "enqueue" -> {
+                queues.enqueue(QUEUE, ((Number) Objects.requireNonNull(argument)).longValue());
+                yield Completion.ok(argument);
+            }
+            case "dequeue" -> {
+                Long message = queues.dequeue(QUEUE);
+                yield message != null || (DRAIN.equals(argument) && queues.isEmpty(QUEUE))
+                        ? Completion.ok(message)
+                        : Completion.fail(argument, NOTHING_CAME);
+            }
+            default -> throw new IllegalArgumentException("no function " + invocation.function());
+        };
+    }
+}
