@@ -4,6 +4,7 @@ import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Traffic;
 import dev.faultline.harness.time.VirtualTime;
 import dev.faultline.node.sim.SimulatedNetwork;
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.TreeMap;
 
@@ -20,7 +21,7 @@ final class Datagrams {
     private final SimulatedCluster cluster;
     private final SimulatedNetwork network;
     private final VirtualTime time;
-    private final TreeMap<Long, Sent> links = new TreeMap<>();
+    private final Long2ObjectOpenHashMap<Sent> links = new Long2ObjectOpenHashMap<>();
 
     Datagrams(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -61,7 +62,7 @@ final class Datagrams {
     Traffic between(long fromNanos, long toNanos) {
         TreeMap<Link, Traffic.Count> counts = new TreeMap<>();
         links.forEach((key, sent) -> counts.put(
-                new Link("n" + (key >> 32), "n" + key.intValue()),
+                new Link("n" + (key >> 32), "n" + (int) key),
                 new Traffic.Count(within(sent.all, fromNanos, toNanos), within(sent.arrived, fromNanos, toNanos))));
         return new Traffic(counts);
     }

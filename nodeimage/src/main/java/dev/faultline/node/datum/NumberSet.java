@@ -1,137 +1,159 @@
 package dev.faultline.node.datum;
 
+import dev.faultline.node.datum.Steps.Place;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
-import dev.faultline.node.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of numbers. Sets of thousands get one more number at a time, and each time a copy, a digest and a comparison: hence a
- * sorted array that is copied as a block, and a digest that is a sum over the numbers.
+ * An immutable set of numbers. Sets of thousands get one more number at a time, and each time are copied, compared, sent and kept: hence
+ * {@link Steps}, of which only the end is looked at, and a digest that is a sum over the numbers.
  */
 public final class NumberSet implements Comparable<NumberSet> {
-    public static final NumberSet EMPTY = new NumberSet(new long[0], 0);
+    public static final NumberSet EMPTY = new NumberSet(0, Steps.of(0), 0L);
 
-    private final long[] sorted;
-    private final long digest;
+    private final int size;
 
-    private NumberSet(long[] sorted, long digest) {
-        this.sorted = sorted;
+    /** Of no meaning for the empty set. */
+    private final Steps steps;
+
+    /** Null until somebody asks for it: of most sets that arrive nobody does. */
+    private @Nullable Long digest;
+
+    private NumberSet(int size, Steps steps, @Nullable Long digest) {
+        this.size = size;
+        this.steps = steps;
         this.digest = digest;
     }
 
-    private static NumberSet ofSorted(long[] sorted) {
-        long digest = 0;
-        for (long number : sorted) {
-            digest += Data.mix(number);
-        }
-        return new NumberSet(sorted, digest);
+    private static NumberSet only(long number) {
+        return new NumberSet(1, Steps.of(number), null);
     }
 
     public static NumberSet of(long... numbers) {
-        return ofSorted(Arrays.stream(numbers).sorted().distinct().toArray());
+        if (numbers.length == 0) {
+            return EMPTY;
+        }
+        long[] sorted = numbers.clone();
+        Arrays.sort(sorted);
+        NumberSet least = only(sorted[0]);
+        return least.joined(least.steps.start(), sorted);
     }
 
     /** This set itself when the number is in it. */
     public NumberSet with(long number) {
-        int found = Arrays.binarySearch(sorted, number);
-        if (found >= 0) {
-            return this;
-        }
-        int at = -found - 1;
-        long[] more = new long[sorted.length + 1];
-        System.arraycopy(sorted, 0, more, 0, at);
-        more[at] = number;
-        System.arraycopy(sorted, at, more, at + 1, sorted.length - at);
-        return new NumberSet(more, digest + Data.mix(number));
+        return union(only(number));
     }
 
     /** This set itself when the other adds nothing to it. */
     public NumberSet union(NumberSet other) {
-        if (other.sorted.length == 1) {
-            return with(other.sorted[0]);
-        }
-        if (equals(other)) {
+        if (other.size == 0) {
             return this;
         }
-        long[] both = new long[sorted.length + other.sorted.length];
-        int length = 0;
-        int mine = 0;
-        int theirs = 0;
-        while (mine < sorted.length && theirs < other.sorted.length) {
-            long next = Math.min(sorted[mine], other.sorted[theirs]);
-            both[length++] = next;
-            mine += sorted[mine] == next ? 1 : 0;
-            theirs += other.sorted[theirs] == next ? 1 : 0;
+        if (size == 0 || other.steps.first() < steps.first()) {
+            return other.union(this);
         }
-        System.arraycopy(sorted, mine, both, length, sorted.length - mine);
-        length += sorted.length - mine;
-        System.arraycopy(other.sorted, theirs, both, length, other.sorted.length - theirs);
-        length += other.sorted.length - theirs;
-        return length == sorted.length ? this : ofSorted(Arrays.copyOf(both, length));
+        if (other.steps.first() > steps.first()) {
+            return joined(steps.floor(other.steps.first()), other.toArray());
+        }
+        Place shared = steps.lastShared(other.steps);
+        return joined(shared, other.steps.from(shared));
+    }
+
+    /** @param more sorted; none is less than the number of that place */
+    private NumberSet joined(Place place, long[] more) {
+        long[] mine = steps.from(place);
+        long[] both = merged(mine, more);
+        if (both.length == mine.length) {
+            return this;
+        }
+        Long known = digest;
+        return new NumberSet(
+                size + both.length - mine.length,
+                steps.continued(place, both),
+                known == null ? null : (Long) (known - digest(mine) + digest(both)));
+    }
+
+    private static long[] merged(long[] one, long[] other) {
+        long[] both = new long[one.length + other.length];
+        int length = 0;
+        int i = 0;
+        int j = 0;
+        while (i < one.length || j < other.length) {
+            long next = j == other.length || (i < one.length && one[i] <= other[j]) ? one[i++] : other[j++];
+            if (length == 0 || both[length - 1] != next) {
+                both[length++] = next;
+            }
+        }
+        return Arrays.copyOf(both, length);
     }
 
     public boolean contains(long number) {
-        return Arrays.binarySearch(sorted, number) >= 0;
+        return size > 0 && steps.floor(number).number() == number;
     }
 
     public int size() {
-        return sorted.length;
+        return size;
     }
 
     /** Ascending. */
     public List<Long> toList() {
-        return Arrays.stream(sorted).boxed().toList();
+        return Arrays.stream(toArray()).boxed().toList();
+    }
+
+    private long[] toArray() {
+        return size == 0 ? new long[0] : steps.from(steps.start());
     }
 
     long digest() {
-        return digest;
+        Long known = digest;
+        if (known == null) {
+            known = digest(toArray());
+            digest = known;
+        }
+        return known;
+    }
+
+    private static long digest(long[] numbers) {
+        long sum = 0;
+        for (long number : numbers) {
+            sum += Data.mix(number);
+        }
+        return sum;
     }
 
     void encode(ByteWriter to) {
-        to.varint(sorted.length);
-        long last = 0;
-        for (int i = 0; i < sorted.length; i++) {
-            // The first may be negative; each next one is greater, by no more than 64 bits can say.
-            if (i == 0) {
-                to.signed(sorted[i]);
-            } else {
-                to.varint(sorted[i] - last);
-            }
-            last = sorted[i];
+        to.varint(size);
+        if (size > 0) {
+            steps.encode(to);
         }
     }
 
     static NumberSet decode(ByteReader from) {
-        long[] sorted = new long[from.count()];
-        for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = i == 0 ? from.signed() : sorted[i - 1] + from.varint();
-            if (i > 0 && sorted[i] <= sorted[i - 1]) {
-                throw new MalformedException("numbers of a set that do not ascend");
-            }
-        }
-        return ofSorted(sorted);
+        int size = from.count();
+        return size == 0 ? EMPTY : new NumberSet(size, Steps.decode(from, size), null);
     }
 
     /** In the order of their numbers, the least first. */
     @Override
     public int compareTo(NumberSet other) {
-        return Arrays.compare(sorted, other.sorted);
+        return equals(other) ? 0 : Arrays.compare(toArray(), other.toArray());
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof NumberSet set && digest == set.digest && Arrays.equals(sorted, set.sorted);
+        return other instanceof NumberSet set && size == set.size && steps.equals(set.steps);
     }
 
     @Override
     public int hashCode() {
-        return Long.hashCode(digest);
+        return Long.hashCode(digest());
     }
 
     @Override
     public String toString() {
-        return Arrays.toString(sorted);
+        return Arrays.toString(toArray());
     }
 }

@@ -13,6 +13,10 @@ final class TaskWorker {
     private final Env env;
     private final long workNanos;
     private final TreeMap<Key, Work> works = new TreeMap<>();
+
+    /** Of those works, the ones that are done, by their numbers. */
+    private final TreeMap<Long, Key> done = new TreeMap<>();
+
     private long begun;
 
     private record Key(long task, long attempt) implements Comparable<Key> {
@@ -52,9 +56,12 @@ final class TaskWorker {
 
     private void begin(Key key, Work work) {
         works.put(key, work);
-        works.values().removeIf(old -> old.done && old.number <= begun - KEPT);
+        while (!done.isEmpty() && done.firstKey() <= begun - KEPT) {
+            works.remove(done.pollFirstEntry().getValue());
+        }
         env.after(workNanos, () -> {
             work.done = true;
+            done.put(work.number, key);
             tell(key, work);
         });
     }

@@ -14,7 +14,6 @@ import dev.faultline.node.wire.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 
 /** What this node promised and accepted for each register. It says nothing that is not durable. */
 final class Acceptor {
-    private final TreeMap<String, Slot> slots = new TreeMap<>();
+    private ByKey<Slot> slots = new ByKey<>();
 
     /** The least key that is not forgotten. */
     private String kept = "";
@@ -95,27 +94,27 @@ final class Acceptor {
     }
 
     Seen look(Look look) {
-        SortedMap<String, Copy> copies = new TreeMap<>();
-        slots.subMap(look.from(), look.to())
-                .forEach((key, slot) -> copies.put(key, new Copy(slot.accepted, slot.held.value())));
+        List<Copy> copies = new ArrayList<>();
+        slots.forEach(
+                look.from(), look.to(), (key, slot) -> copies.add(new Copy(key, slot.accepted, slot.held.value())));
         return new Seen(look.id(), kept, copies);
     }
 
     /** All values of keys that begin so, be they chosen or not. */
     void forEach(String prefix, BiConsumer<String, byte[]> action) {
-        slots.subMap(prefix, prefix + Character.MAX_VALUE)
-                .forEach((key, slot) -> action.accept(key, slot.held.value()));
+        slots.forEach(prefix, prefix + Character.MAX_VALUE, (key, slot) -> action.accept(key, slot.held.value()));
     }
 
     /** Forgets registers that nobody needs any more; to be called by what is applied. */
     void forgetBefore(String key) {
         kept = key;
-        slots.headMap(key).clear();
+        slots.removeBefore(key);
     }
 
     /** Takes on another's greater promises and later values, in memory alone. */
     void merge(Acceptor other) {
-        other.slots.forEach((key, slot) -> slots.merge(key, slot, Slot::merge));
+        other.slots.forEach(
+                "", (key, slot) -> slots.put(key, slots.getOrDefault(key, slot).merge(slot)));
         if (!forgotAsMuchAs(other)) {
             forgetBefore(other.kept);
         }
@@ -128,7 +127,7 @@ final class Acceptor {
     /** The changes by which it has what another has; each is begun as in {@link #answer}. */
     List<ByteWriter> changesTo(Acceptor other, Supplier<ByteWriter> change) {
         List<ByteWriter> changes = new ArrayList<>();
-        other.slots.tailMap(kept).forEach((key, slot) -> changes.add(write(change.get(), key, slot)));
+        other.slots.forEach(kept, (key, slot) -> changes.add(write(change.get(), key, slot)));
         return changes;
     }
 
@@ -146,11 +145,11 @@ final class Acceptor {
 
     void save(ByteWriter to) {
         to.text(kept).varint(slots.size());
-        slots.forEach((key, slot) -> write(to, key, slot));
+        slots.forEach("", (key, slot) -> write(to, key, slot));
     }
 
     void load(ByteReader from) {
-        slots.clear();
+        slots = new ByKey<>();
         kept = from.text();
         for (int left = from.count(); left > 0; left--) {
             apply(from);

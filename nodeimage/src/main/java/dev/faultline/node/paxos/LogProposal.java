@@ -2,6 +2,7 @@ package dev.faultline.node.paxos;
 
 import dev.faultline.node.machine.LogCommand;
 import dev.faultline.node.protocol.Response;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +30,11 @@ final class LogProposal {
             if (all.isEmpty()) {
                 return Held.NO_VALUE;
             }
-            entry = new LogEntry(
-                    id,
-                    all.stream()
-                            .map(asked -> new LogCommand.Asked(asked.request).stamped(stampNanos))
-                            .toList());
+            List<byte[]> commands = new ArrayList<>(all.size());
+            for (Asked asked : all) {
+                commands.add(new LogCommand.Asked(asked.request).stamped(stampNanos));
+            }
+            entry = new LogEntry(id, commands);
         }
         return entry.toBytes();
     }

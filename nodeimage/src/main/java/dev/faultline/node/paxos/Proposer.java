@@ -272,9 +272,11 @@ final class Proposer {
     }
 
     private static void answerLate(List<Change> changes, long now, Outcome outcome) {
-        List.copyOf(changes).stream()
-                .filter(change -> now >= change.deadline)
-                .forEach(change -> change.answer(outcome));
+        for (Change change : changes.toArray(new Change[0])) {
+            if (now >= change.deadline) {
+                change.answer(outcome);
+            }
+        }
     }
 
     private void askAgain() {

@@ -3,25 +3,26 @@ package dev.faultline.node.paxos;
 import dev.faultline.node.paxos.RegisterMessage.Copy;
 import dev.faultline.node.paxos.RegisterMessage.Look;
 import dev.faultline.node.paxos.RegisterMessage.Seen;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read that changes nothing at acceptors: what a majority accepted last by the same ballot is chosen, and nothing that was chosen before the read
  * began can be newer, as one of that majority would have it. Where acceptors differ, a proposal is needed to decide.
  */
 final class Reading {
-    private static final Copy NONE = new Copy(Ballot.NONE, Held.NO_VALUE);
+    private static final Copy NONE = new Copy("", Ballot.NONE, Held.NO_VALUE);
 
     final Look look;
     final SharedRegisters.Read then;
     final long deadline;
     long askedNanos;
     private final int majority;
-    private final TreeMap<Integer, SortedMap<String, Copy>> answers = new TreeMap<>();
+    private final TreeMap<Integer, List<Copy>> answers = new TreeMap<>();
 
     /** What is certain: no bytes for what has no value. */
     private final TreeMap<String, byte[]> values = new TreeMap<>();
@@ -42,23 +43,46 @@ final class Reading {
         if (!heard()) {
             return;
         }
-        SortedSet<String> keys = new TreeSet<>();
-        answers.values().forEach(answer -> keys.addAll(answer.keySet()));
-        keys.removeAll(values.keySet());
         undecided.clear();
-        keys.forEach(this::compare);
+        List<List<Copy>> lists = new ArrayList<>(answers.values());
+        int[] next = new int[lists.size()];
+        Copy[] copies = new Copy[lists.size()];
+        for (String key = least(lists, next); key != null; key = least(lists, next)) {
+            for (int i = 0; i < copies.length; i++) {
+                List<Copy> list = lists.get(i);
+                copies[i] = next[i] < list.size() && list.get(next[i]).key().equals(key) ? list.get(next[i]++) : NONE;
+            }
+            compare(key, copies);
+        }
     }
 
-    private void compare(String key) {
-        Map<Ballot, Integer> counts = new TreeMap<>();
-        for (SortedMap<String, Copy> answer : answers.values()) {
-            Copy copy = answer.getOrDefault(key, NONE);
-            if (counts.merge(copy.accepted(), 1, Integer::sum) == majority) {
-                values.put(key, copy.value());
+    /** Of the keys that come next in the answers; null when all are at their end. */
+    private static @Nullable String least(List<List<Copy>> lists, int[] next) {
+        String least = null;
+        for (int i = 0; i < next.length; i++) {
+            if (next[i] < lists.get(i).size()) {
+                String key = lists.get(i).get(next[i]).key();
+                least = least == null || key.compareTo(least) < 0 ? key : least;
+            }
+        }
+        return least;
+    }
+
+    /** @param copies what each who answered has */
+    private void compare(String key, Copy[] copies) {
+        for (int i = majority - 1; i < copies.length; i++) {
+            int same = 1;
+            for (int before = 0; before < i; before++) {
+                same += copies[before].accepted().equals(copies[i].accepted()) ? 1 : 0;
+            }
+            if (same == majority) {
+                values.putIfAbsent(key, copies[i].value());
                 return;
             }
         }
-        undecided.add(key);
+        if (!values.containsKey(key)) {
+            undecided.add(key);
+        }
     }
 
     /** Whether a majority answered. */

@@ -3,9 +3,9 @@ package dev.faultline.node.paxos;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
-import java.util.SortedMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What proposers and acceptors say to each other about registers. */
@@ -63,10 +63,10 @@ sealed interface RegisterMessage {
      *
      * @param kept the least key that is not forgotten
      */
-    record Seen(long id, String kept, SortedMap<String, Copy> copies) implements RegisterMessage {}
+    record Seen(long id, String kept, List<Copy> copies) implements RegisterMessage {}
 
-    /** The value that an acceptor accepted last, and by which ballot. */
-    record Copy(Ballot accepted, byte[] value) {}
+    /** The value that an acceptor accepted last, and by which ballot. Several are in the order of their keys. */
+    record Copy(String key, Ballot accepted, byte[] value) {}
 
     /** A node that joined later asks who the acceptors are. */
     record Who() implements RegisterMessage {}
@@ -113,8 +113,8 @@ sealed interface RegisterMessage {
             to.u8(7).varint(look.id).text(look.from).text(look.to);
         } else if (this instanceof Seen seen) {
             to.u8(8).varint(seen.id).text(seen.kept).varint(seen.copies.size());
-            seen.copies.forEach((key, copy) -> {
-                copy.accepted.encode(to.text(key));
+            seen.copies.forEach(copy -> {
+                copy.accepted.encode(to.text(copy.key));
                 to.bytes(copy.value);
             });
         } else if (this instanceof Who) {
@@ -159,10 +159,10 @@ sealed interface RegisterMessage {
         return nodes;
     }
 
-    private static SortedMap<String, Copy> copies(ByteReader from) {
-        SortedMap<String, Copy> copies = new TreeMap<>();
+    private static List<Copy> copies(ByteReader from) {
+        List<Copy> copies = new ArrayList<>();
         for (int left = from.count(); left > 0; left--) {
-            copies.put(from.text(), new Copy(Ballot.decode(from), from.bytes()));
+            copies.add(new Copy(from.text(), Ballot.decode(from), from.bytes()));
         }
         return copies;
     }

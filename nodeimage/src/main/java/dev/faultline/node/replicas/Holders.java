@@ -2,12 +2,10 @@ package dev.faultline.node.replicas;
 
 import dev.faultline.node.gossip.Roster;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Who is to hold a key, and who may stand in for them. */
 final class Holders {
@@ -58,7 +56,13 @@ final class Holders {
 
     /** Those of them that are taken to be down. */
     List<Integer> down(List<Integer> some) {
-        return some.stream().filter(Predicate.not(roster::up)).toList();
+        List<Integer> down = new ArrayList<>();
+        for (Integer node : some) {
+            if (!roster.up(node)) {
+                down.add(node);
+            }
+        }
+        return down;
     }
 
     /** How many nodes, owners or not, could take a copy now. */
@@ -70,7 +74,9 @@ final class Holders {
 
     List<Integer> selfLast(List<Integer> some) {
         List<Integer> ordered = new ArrayList<>(some);
-        ordered.sort(Comparator.comparing(node -> node == self));
+        if (ordered.remove((Integer) self)) {
+            ordered.add(self);
+        }
         return ordered;
     }
 

@@ -129,6 +129,11 @@ public final class ByteReader {
         return some;
     }
 
+    /** Everything that is left, to be looked at: it stays to be read. */
+    public ByteBuffer ahead() {
+        return ByteBuffer.wrap(bytes, position, remaining()).slice().asReadOnlyBuffer();
+    }
+
     /** Everything that is left. */
     public byte[] rest() {
         return raw(remaining());
