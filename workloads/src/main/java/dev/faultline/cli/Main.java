@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import java.util.List;
 import java.util.Objects;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -18,6 +19,7 @@ import picocli.CommandLine.ParseResult;
         subcommands = {
             DemoCommand.class,
             RunCommand.class,
+            CompareCommand.class,
             InitCommand.class,
             NightlyCommand.class,
             TrialCommand.class,
@@ -67,10 +69,12 @@ public final class Main implements Runnable {
     /** All that can be typed. */
     static CommandLine commands() {
         CommandLine commands = new CommandLine(new Main());
-        Objects.requireNonNull(commands.getSubcommands().get("run"))
-                .getCommandSpec()
-                .usageMessage()
-                .footer(RunCommand.figures());
+        for (String name : List.of("run", "compare")) {
+            Objects.requireNonNull(commands.getSubcommands().get(name))
+                    .getCommandSpec()
+                    .usageMessage()
+                    .footer(RunCommand.figures());
+        }
         return commands;
     }
 

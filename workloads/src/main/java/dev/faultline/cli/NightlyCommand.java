@@ -1,15 +1,11 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.NightlyTests.Entry;
-import dev.faultline.harness.cluster.Provider;
-import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Failure;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
-import dev.faultline.harness.run.Telling;
-import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
@@ -31,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +34,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,7 +51,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class NightlyCommand implements Callable<Integer> {
-    private static final Logger LOG = LoggerFactory.getLogger(NightlyCommand.class);
 
     @Option(
             names = "--budget",
@@ -103,7 +95,6 @@ final class NightlyCommand implements Callable<Integer> {
 
     private final Clock clock = Clock.system();
     private final Console console = new Console(System.out);
-    private final Map<String, Provider> providers = new HashMap<>();
 
     private volatile boolean stopping;
 
@@ -198,51 +189,40 @@ final class NightlyCommand implements Callable<Integer> {
                     entry.isSimulated(),
                     before == null ? Budget.Before.NOT_RUN : before.before(entry.name()));
         }
+        IndependentRuns runs = new IndependentRuns(kept, console);
         long number = 0;
         Optional<Integer> next = turns.next(Duration.ZERO);
         while (next.isPresent() && !stopping) {
             long runBegan = clock.nanos();
             Entry entry = entries.get(next.get());
-            ProviderSource source = entry.options().source();
-            Test test = entry.options().resolve(new Seed(first.value() + number++), source::lacking);
-            entry.runs().add(run(source, test, kept));
+            entry.runs().add(run(runs, entry.options(), new Seed(first.value() + number++), kept));
             turns.took(next.get(), Duration.ofNanos(clock.nanos() - runBegan));
             next = turns.next(Duration.ofNanos(clock.nanos() - start));
         }
     }
 
     /** A harness that fails costs one run, not the night. */
-    private Ran run(ProviderSource source, Test test, Path kept) throws InterruptedException {
+    private Ran run(IndependentRuns runs, TestOptions options, Seed next, Path kept) throws InterruptedException {
         long began = clock.nanos();
-        console.line("");
-        console.line(Telling.headline(test, source.name()));
-        SingleRun trial = null;
-        VerdictRecord verdict = null;
-        String crash = "";
-        try {
-            Provider provider = providers.computeIfAbsent(
-                    source.name() + test.system().image().orElse(""),
-                    name -> source.ready(test.system().image(), console));
-            trial = new SingleRun(test, provider, kept, false, ExitCode.VALID, console).amongOthers();
-            verdict = trial.execute();
-        } catch (RuntimeException e) {
-            LOG.error("the run crashed", e);
-            crash = String.valueOf(e.getMessage());
-            console.line("CRASHED  " + crash);
+        IndependentRuns.End end = runs.run(options, next);
+        double seconds = (clock.nanos() - began) / 1e9;
+        String expected = String.valueOf(options.expect);
+        String command = options.resolve(next).command();
+        if (end instanceof IndependentRuns.Judged judged) {
+            VerdictRecord verdict = judged.verdict();
+            String report = "../" + kept.relativize(judged.folder().report());
+            return new Ran(
+                    next.value(),
+                    verdict.verdict(),
+                    expected,
+                    verdict.sentence(),
+                    verdict.story(),
+                    report,
+                    command,
+                    seconds);
         }
-        Optional<Path> folder = trial == null ? Optional.empty() : trial.folder();
-        return new Ran(
-                test.seed().value(),
-                verdict == null ? "crashed" : verdict.verdict(),
-                String.valueOf(test.expect()),
-                verdict == null ? crash : verdict.sentence(),
-                verdict == null ? List.of() : verdict.story(),
-                verdict == null
-                        ? null
-                        : folder.map(path -> "../" + kept.relativize(path) + "/report.html")
-                                .orElse(null),
-                test.command(),
-                (clock.nanos() - began) / 1e9);
+        String why = ((IndependentRuns.Crashed) end).why();
+        return new Ran(next.value(), "crashed", expected, why, List.of(), null, command, seconds);
     }
 
     private void tell(Night night, @Nullable Night before, Path folder) {

@@ -124,4 +124,21 @@ class ToldToEndTest {
         assertThat(ended.code()).isEqualTo(TERMINATED);
         assertThat(exists(results, "history.edn")).isFalse();
     }
+
+    @Test
+    void a_comparison_begins_no_further_run_and_shows_what_it_came_to() throws Exception {
+        Ended ended = told(
+                temporary -> exists("history.edn"),
+                Background.faultline(
+                        "compare",
+                        "single-leader,leaderless",
+                        "--time-limit",
+                        "100h",
+                        "--results",
+                        results.toString()));
+        assertThat(ended.said())
+                .anyMatch(line -> line.matches("verdict +UNKNOWN +NOT RUN"))
+                .anyMatch(line -> line.startsWith("page: "));
+        assertThat(ended.code()).isEqualTo(143);
+    }
 }

@@ -1,0 +1,189 @@
+package dev.faultline.compare;
+
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.report.Command;
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.PlainPage;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A comparison as one page: all runs of each system together, then by kind of fault, then each run with the way to its report.
+ *
+ * @param folder where the page lies, from which its links lead
+ */
+record ComparisonPage(List<ComparedSystem> systems, String command, Path folder) {
+    private static final List<Measure> OF_KINDS = List.of(Measure.RECOVERY, Measure.SERVED);
+    private static final List<Measure> OF_RUNS = List.of(Measure.RECOVERY, Measure.LOST, Measure.P99_INSIDE);
+    private static final int SENTENCE_CHARS = 240;
+    private static final int FAULTS_CHARS = 400;
+
+    String draw() {
+        Test test = systems.get(0).test();
+        Set<String> verdicts = systems.stream()
+                .flatMap(system -> system.verdicts().keySet().stream())
+                .collect(Collectors.toSet());
+        String worst =
+                verdicts.contains("invalid") ? "invalid" : verdicts.equals(Set.of("valid")) ? "valid" : "unknown";
+        String title = systems.stream().map(ComparedSystem::name).collect(Collectors.joining(", ", "Compared: ", ""));
+        return PlainPage.draw(title, worst, "Faultline " + test.version(), html -> {
+            html.leaf("p", asked(test), "class", "totals");
+            Command.show(html.open("p", "class", "next q"), command);
+            html.close();
+            together(html);
+            byKind(html);
+            eachRun(html);
+            terms(html);
+        });
+    }
+
+    private String asked(Test test) {
+        long first = test.seed().value();
+        int seeds = systems.get(0).planned();
+        return "Workload " + test.workload().name() + " for "
+                + Amounts.plain(test.shape().timeLimit().toMillis() / 1000.0) + "\u00a0s "
+                + (test.faults().isEmpty() ? "without faults" : "under " + String.join(", ", test.faults()))
+                + (seeds == 1 ? "; seed " + first : "; seeds " + first + " to " + (first + seeds - 1))
+                + " for each system.";
+    }
+
+    private void together(Html html) {
+        columns(html, "Side by side");
+        row(html, "cluster", system -> html.text(system.cluster()));
+        row(
+                html,
+                "verdict",
+                system -> system.verdicts()
+                        .forEach((verdict, count) -> sign(html.open("div", "class", "strong"), verdict)
+                                .text(system.howOften(count))
+                                .close()));
+        for (Measure measure : Measure.values()) {
+            row(html, measure.title, system -> figure(html, measure.of(system.runs())));
+        }
+        html.close().close();
+        for (ComparedSystem system : systems) {
+            for (ComparedRun run : system.firstOfEachFailure()) {
+                sign(html.open("p", "class", "small", "style", "overflow-wrap:anywhere"), run.verdict())
+                        .text(" " + system.name() + ", seed " + run.seed() + ": ");
+                reason(html, run).close();
+            }
+        }
+        Differences.of(systems).forEach(difference -> html.leaf("p", difference, "class", "small unsure"));
+        html.close();
+    }
+
+    private void byKind(Html html) {
+        List<String> kinds = systems.stream()
+                .flatMap(system -> system.runs().stream())
+                .flatMap(run -> run.faults().stream())
+                .map(Window::kind)
+                .distinct()
+                .sorted()
+                .toList();
+        if (kinds.size() < 2) {
+            return;
+        }
+        columns(html, "By kind of fault");
+        for (String kind : kinds) {
+            for (Measure measure : OF_KINDS) {
+                row(html, kind + ": " + measure.title, system -> figure(html, measure.of(system.under(kind))));
+            }
+        }
+        html.close().close().close();
+    }
+
+    private void eachRun(Html html) {
+        table(
+                html,
+                "Each run",
+                Stream.of("run", "report and faults"),
+                OF_RUNS.stream().map(measure -> measure.title));
+        for (int number = 0; number < systems.get(0).planned(); number++) {
+            for (ComparedSystem system : systems) {
+                if (number < system.runs().size()) {
+                    run(html, system.name(), system.runs().get(number));
+                }
+            }
+        }
+        html.close().close().close();
+    }
+
+    private void run(Html html, String system, ComparedRun run) {
+        html.open("tr").open("td", "class", "fs", "data-l", "run").leaf("b", system);
+        sign(html.leaf("small", "seed " + run.seed()), run.verdict()).close();
+        String faults = run.faults().stream()
+                .map(fault -> fault.name() + " " + fault.summary())
+                .collect(Collectors.joining(" · "));
+        reason(html.open("td", "class", "rs", "data-l", "report"), run)
+                .leaf("small", Shown.cut(faults, FAULTS_CHARS))
+                .close();
+        for (Measure measure : OF_RUNS) {
+            figure(html.open("td", "class", "n", "data-l", measure.title), measure.of(List.of(run)));
+            html.close();
+        }
+        html.close();
+    }
+
+    private Html reason(Html html, ComparedRun run) {
+        String sentence = Shown.cut(run.sentence(), SENTENCE_CHARS);
+        return run.report() == null
+                ? html.text(sentence)
+                : PlainPage.link(html, sentence, folder.relativize(run.report()).toString());
+    }
+
+    private static void terms(Html html) {
+        html.open("section").leaf("h2", "What the figures mean");
+        for (Measure measure : Measure.values()) {
+            html.open("p", "class", "q small")
+                    .leaf("b", measure.title)
+                    .text(": " + measure.meaning)
+                    .close();
+        }
+        html.leaf("p", "A dash: there was no such fault, or no such side.", "class", "q small")
+                .close();
+    }
+
+    /** Opens a section, its table and the table's body. */
+    private static void table(Html html, String heading, Stream<String> ofText, Stream<String> ofNumbers) {
+        String[] names =
+                Stream.concat(ofText, ofNumbers.map(name -> "#" + name)).toArray(String[]::new);
+        PlainPage.table(html.open("section", "class", "scroll").leaf("h2", heading), true, names);
+    }
+
+    /** The same with a column for each system. */
+    private void columns(Html html, String heading) {
+        table(html, heading, Stream.of("system"), systems.stream().map(ComparedSystem::name));
+    }
+
+    private void row(Html html, String title, Consumer<ComparedSystem> cell) {
+        html.open("tr")
+                .open("td", "class", "vd", "role", "rowheader")
+                .leaf("span", title)
+                .close();
+        for (ComparedSystem system : systems) {
+            html.open("td", "class", "n", "data-l", system.name()).open("div", "style", "padding-left:8px");
+            cell.accept(system);
+            html.close().close();
+        }
+        html.close();
+    }
+
+    private static void figure(Html html, Measure.Cell cell) {
+        html.text(cell.figure());
+        cell.lines().forEach(line -> html.leaf("small", line));
+    }
+
+    private static Html sign(Html html, String verdict) {
+        return List.of("valid", "invalid", "unknown").contains(verdict)
+                ? PlainPage.sign(html, verdict)
+                : html.leaf("span", "! " + verdict.toUpperCase(Locale.ROOT), "class", "v unsure");
+    }
+}

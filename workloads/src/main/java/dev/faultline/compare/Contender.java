@@ -1,0 +1,71 @@
+package dev.faultline.compare;
+
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.system.NodeRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/**
+ * One of the systems that are compared, with what holds for it alone: {@code redis:durability=wait:--op-timeout=5s}.
+ *
+ * @param name all that was typed, which tells it from the others
+ * @param words the same as options of {@code run}
+ */
+public record Contender(String name, List<String> words) {
+    /** A colon that begins a setting; others belong to a path or to the tag of an image. */
+    private static final Pattern SETTING = Pattern.compile(":(?=[\\w.-]+=)");
+
+    /** Runs that differ in these have nothing to say of each other. */
+    private static final Pattern OF_ALL =
+            Pattern.compile("--(system|workload|seed|time-limit|schedule|targets|fault.*)");
+
+    public Contender {
+        words = List.copyOf(words);
+    }
+
+    /**
+     * Those of one word with commas between them, or of a word each, which may then hold commas.
+     *
+     * @throws IllegalArgumentException in one line, unless they are at least two and all differ
+     */
+    public static List<Contender> of(List<String> typed) {
+        List<String> names = typed.size() == 1 ? Words.list(typed.get(0)) : typed;
+        if (names.size() < 2) {
+            throw new IllegalArgumentException("SYSTEM: must be two or more, such as etcd,redis, not " + names.size());
+        }
+        for (String name : names) {
+            if (Collections.frequency(names, name) > 1) {
+                throw new IllegalArgumentException(
+                        "SYSTEM: " + name + " is named twice; let one differ, as " + name + ":KEY=VALUE");
+            }
+        }
+        return names.stream().map(Contender::named).toList();
+    }
+
+    private static Contender named(String name) {
+        List<String> parts = List.of(SETTING.split(name, -1));
+        List<String> words = new ArrayList<>(List.of("--system=" + parts.get(0)));
+        for (String setting : parts.subList(1, parts.size())) {
+            String key = setting.substring(0, setting.indexOf('='));
+            if (OF_ALL.matcher(key).matches()) {
+                throw new IllegalArgumentException(name + ": " + key + ": cannot be set for one system alone");
+            }
+            words.add(key.startsWith("--") ? setting : "--option=" + setting);
+        }
+        return new Contender(name, words);
+    }
+
+    /**
+     * The smallest cluster that one of these systems has by default and all can have: a seed draws the same faults only for as many nodes.
+     * Empty when there is none; a single node is no cluster.
+     */
+    public static OptionalInt commonNodes(List<NodeRange> ranges) {
+        return ranges.stream()
+                .mapToInt(NodeRange::preset)
+                .filter(nodes -> nodes > 1 && ranges.stream().allMatch(range -> range.contains(nodes)))
+                .min();
+    }
+}

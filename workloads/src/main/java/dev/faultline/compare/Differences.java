@@ -1,0 +1,56 @@
+package dev.faultline.compare;
+
+import dev.faultline.sim.SimulationSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** What was not the same for all systems, and is to be known before their figures are held against each other. */
+final class Differences {
+    private Differences() {}
+
+    /** A sentence each; none when like is compared with like. */
+    static List<String> of(List<ComparedSystem> systems) {
+        List<String> told = new ArrayList<>();
+        if (differ(systems, system -> system.provider().equals(SimulationSource.NAME))) {
+            told.add("Times in simulation are virtual, and say nothing against those of real nodes.");
+        }
+        if (differ(systems, system -> system.test().shape().nodes())) {
+            told.add("The clusters differ in size, so a seed does not hit the same nodes in each.");
+        }
+        if (differ(
+                systems,
+                system -> List.of(
+                        system.test().shape().clients(),
+                        system.test().shape().rate(),
+                        system.test().opTimeout()))) {
+            told.add("Clients differ in number, rate or timeout.");
+        }
+        List<ComparedSystem> measured = systems.stream()
+                .filter(system -> !system.measuredSeeds().isEmpty())
+                .toList();
+        if (differ(measured, ComparedSystem::measuredSeeds)) {
+            told.add("Not every system was measured with every seed.");
+        } else if (differ(measured, Differences::faults)) {
+            told.add(
+                    "The same seeds did not make the same faults: they differ in number, shape or how many nodes they hit.");
+        }
+        if (differ(systems, ComparedSystem::claim)) {
+            systems.forEach(system -> told.add("VALID says of " + system.name() + ": " + system.claim() + "."));
+        }
+        return told;
+    }
+
+    /** Without the names of nodes: who leads is a system's own choice. */
+    private static List<String> faults(ComparedSystem system) {
+        return system.runs().stream()
+                .flatMap(run -> run.faults().stream())
+                .map(fault -> fault.kind() + " " + fault.shape() + " "
+                        + fault.targets().size())
+                .toList();
+    }
+
+    private static boolean differ(List<ComparedSystem> systems, Function<ComparedSystem, Object> what) {
+        return systems.stream().map(what).distinct().count() > 1;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.faultline.compare;
+
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.RunFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** A comparison as far as it has come. Its page is written anew after each run, so that no end loses what was measured. */
+public final class SideBySide {
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH.mm.ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Map<Contender, ComparedSystem> systems = new LinkedHashMap<>();
+    private final Path page;
+    private final int seeds;
+    private final String command;
+
+    /**
+     * One whose page is {@code compare/TIME.html} among the results.
+     *
+     * @param seeds how many runs each system is to have
+     * @param command makes the same comparison again
+     */
+    public SideBySide(Path results, Instant began, int seeds, String command) throws IOException {
+        this.page = newPage(Files.createDirectories(results.resolve("compare")), STAMP.format(began), 1);
+        this.seeds = seeds;
+        this.command = command;
+    }
+
+    private static Path newPage(Path folder, String stamp, int number) throws IOException {
+        try {
+            return Files.createFile(folder.resolve(stamp + (number == 1 ? "" : "-" + number) + ".html"));
+        } catch (FileAlreadyExistsException e) {
+            return newPage(folder, stamp, number + 1);
+        }
+    }
+
+    /** One more system, with the test of its first seed and the name of its provider. */
+    public void add(Contender contender, Test test, String provider) {
+        systems.put(contender, new ComparedSystem(contender.name(), test, provider, seeds, new ArrayList<>()));
+        draw();
+    }
+
+    /** A run has its verdict. The figures of one that was interrupted do not count. */
+    public void judged(Contender contender, long seed, RunFolder folder, boolean interrupted) {
+        ComparedRun run = ComparedRun.read(seed, folder);
+        keep(contender, interrupted ? run.interrupted() : run);
+    }
+
+    /** A run came to no verdict, as when its system did not start. */
+    public void crashed(Contender contender, long seed, String why) {
+        keep(contender, ComparedRun.crashed(seed, why.replaceAll("\\s+", " ")));
+    }
+
+    private void keep(Contender contender, ComparedRun run) {
+        Objects.requireNonNull(systems.get(contender), "a system is added before its runs")
+                .runs()
+                .add(run);
+        draw();
+    }
+
+    private void draw() {
+        try {
+            Files.writeString(
+                    page, new ComparisonPage(List.copyOf(systems.values()), command, page.resolveSibling("")).draw());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + page + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** For the terminal: the table, where the page is, and the command. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(ComparisonText.of(List.copyOf(systems.values())));
+        lines.add("page:   " + page);
+        lines.add("again:  " + command);
+        return lines;
+    }
+}

@@ -1,0 +1,137 @@
+package dev.faultline.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.collections.TotalQueueChecker;
+import dev.faultline.checkers.eventual.LogChecker;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.FaultFigures.Loss;
+import dev.faultline.harness.store.FaultFigures.Recovered;
+import dev.faultline.harness.store.FaultFigures.Replies;
+import dev.faultline.harness.store.FaultFigures.Served;
+import dev.faultline.harness.store.FaultFigures.Side;
+import dev.faultline.harness.store.FaultsRecord.Proof;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MeasureTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final Loss NONE = new Loss(0, 100, true, 0);
+
+    @TempDir
+    Path folder;
+
+    /** With one partition, in which no side had to serve. */
+    private static ComparedRun run(Recovered recovered, @Nullable Loss loss, double p99) {
+        List<Side> sides = List.of(
+                new Side(List.of("n1"), false, new Served(9, 9), new Served(0, 1), null),
+                new Side(List.of("n2", "n3"), false, new Served(0, 0), new Served(15, 20), null));
+        Replies replies = new Replies(20, 4, 5, 1);
+        FaultFigures fault =
+                new FaultFigures("F1", 0, 0L, 1L, 2, replies, null, null, null, recovered, recovered, 0, loss, sides);
+        Proof proof = new Proof(true, 0, 1, "", "", Map.of());
+        List<String> nobody = List.of();
+        Window window = new Window(
+                "F1",
+                "partition",
+                "one",
+                "",
+                nobody,
+                List.of(),
+                List.of(),
+                nobody,
+                nobody,
+                0,
+                0L,
+                1L,
+                1L,
+                1,
+                proof,
+                null);
+        Map<String, Map<String, Double>> latency = Map.of(MetricsRecord.INSIDE_FAULTS, Map.of("p99.0", p99));
+        MetricsRecord metrics = new MetricsRecord(Map.of(), latency, replies, List.of(fault), null, List.of(), null);
+        return new ComparedRun(1, "valid", "", null, metrics, List.of(window), new Found("set", "valid", "", Map.of()));
+    }
+
+    private static Recovered after(long seconds) {
+        return new Recovered(seconds * SECOND, seconds * SECOND);
+    }
+
+    private static String shown(Measure measure, ComparedRun... runs) {
+        Measure.Cell cell = measure.of(List.of(runs));
+        return (cell.figure() + "; " + cell.detail()).replace('\u00a0', ' ');
+    }
+
+    @Test
+    void counts_are_added_and_of_times_the_worst_is_told() {
+        ComparedRun[] runs = {run(after(4), NONE, 20), run(after(2), new Loss(3, 50, true, 0), 70)};
+
+        assertThat(shown(Measure.RECOVERY, runs)).isEqualTo("4.00 s; median 3.00 s, of 2 faults");
+        assertThat(shown(Measure.SERVED, runs)).isEqualTo("48 of 60; 80.00 %");
+        assertThat(shown(Measure.MAJORITY, runs)).isEqualTo("30 of 40; 75.00 %");
+        assertThat(shown(Measure.MINORITY, runs)).isEqualTo("18 of 20; 90.00 %, mutations 0.00 %");
+        assertThat(shown(Measure.LOST, runs)).isEqualTo("3 of 150; ");
+        assertThat(shown(Measure.P99_INSIDE, runs)).isEqualTo("70 ms; best run 20 ms");
+    }
+
+    @Test
+    void what_was_not_seen_does_not_look_like_a_good_figure() {
+        ComparedRun blind = run(Recovered.NOT_SEEN, null, 1);
+        ComparedRun seen = run(after(4), NONE, 1);
+
+        assertThat(shown(Measure.RECOVERY, seen, blind))
+                .isEqualTo("at least 4.00 s; median at least 2.00 s, 1 of 2 not seen");
+        assertThat(shown(Measure.LOST, seen, blind)).isEqualTo("0 of 100; more may be lost");
+        assertThat(shown(Measure.LOST, blind)).isEqualTo("not measured; ");
+        assertThat(shown(Measure.RECOVERY, seen.under("kill"))).isEqualTo("–; ");
+    }
+
+    @Test
+    void a_run_that_was_interrupted_has_not_passed_and_has_no_figures() {
+        ComparedRun run = run(after(1), NONE, 1).interrupted();
+
+        assertThat(run.verdict()).isEqualTo("unknown");
+        assertThat(Measure.values()).allMatch(measure -> shown(measure, run).equals("not measured; "));
+    }
+
+    @Test
+    void lost_messages_of_a_queue_are_counted() throws IOException {
+        assertThat(lost(new TotalQueueChecker(), "enqueue;1;1", "enqueue;2;2", "drain;nil;[2]"))
+                .isEqualTo("1 of 2; ");
+        assertThat(lost(new TotalQueueChecker(), "enqueue;1;1")).isEqualTo("not measured; ");
+    }
+
+    @Test
+    void lost_messages_of_a_log_are_counted_and_unseen_ones_are_not_called_kept() throws IOException {
+        String first = "send;[0 1];[0 [0 1]]";
+        String second = "send;[0 2];[0 [1 2]]";
+
+        assertThat(lost(new LogChecker(), first, second, "poll;nil;{0 [[1 2]]}"))
+                .isEqualTo("1 of 2; ");
+        assertThat(lost(new LogChecker(), first, second, "poll;nil;{0 [[0 1]]}"))
+                .isEqualTo("0 of 2; more may be lost");
+    }
+
+    /** Of calls in turn, each as {@code function;argument;result}. */
+    private String lost(Checker checker, String... calls) throws IOException {
+        String events = "{:process 0 :type :invoke :f :$1 :value $2}\n{:process 0 :type :ok :f :$1 :value $3}";
+        Path file = Files.writeString(
+                folder.resolve("history.edn"), String.join("\n", calls).replaceAll("(.+);(.+);(.+)", events));
+        Finding finding = checker.find(History.read(file));
+        Found found = new Found(finding.checker(), finding.verdict().word(), "", finding.details());
+        return shown(
+                Measure.LOST, new ComparedRun(1, found.verdict(), "", null, MetricsRecord.none(), List.of(), found));
+    }
+}
