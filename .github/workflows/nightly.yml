@@ -37,8 +37,8 @@ jobs:
         run: mvn -B -ntp -pl checkers test -Dfaultline.oracle.histories=1200000 -Dfaultline.fuzz.flips=1000000
       - name: The module that sends work to Apache Spark
         run: mvn -B -ntp -Pgates,spark package -Dtest='Spark*Test' -Dsurefire.failIfNoSpecifiedTests=false
-      - name: Every shape of every fault on an image that knows nothing of it, hosts that are started anew or whose harness sleeps, and the project that the manual shows
-        run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" ./faultline verify -Dit.test=ImageFaultsIT,HostsIT,OwnSystemProjectIT,ZooKeeperRegisterIT -Dtest=NoneSuch -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false -Dfaultline.shapes=all
+      - name: Every shape of every fault on an image that knows nothing of it, hosts that are started anew or whose harness sleeps, the slow rows of the table, and the project that the manual shows
+        run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" ./faultline verify -Dit.test=ImageFaultsIT,HostsIT,OwnSystemProjectIT,TableIT -Dtest=NoneSuch -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false -Dfaultline.shapes=all
       # What the night before came to, to tell new failures from ongoing and resolved ones.
       - uses: actions/cache/restore@v5
         with:

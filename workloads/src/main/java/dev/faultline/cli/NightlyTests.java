@@ -5,6 +5,9 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.sim.SimulationSource;
+import dev.faultline.table.Row;
+import dev.faultline.table.Table;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +30,17 @@ record NightlyTests(@Nullable Path matrix, ClassPathOption classPath, Console co
 
     List<Entry> entries(Seed first) {
         List<Entry> entries = new ArrayList<>();
-        for (Matrix.Line line : matrix == null ? Matrix.standard() : Matrix.read(matrix)) {
+        for (Matrix.Line line : matrix == null ? ofTheTable() : Matrix.read(matrix)) {
             String where = "--matrix: " + (matrix == null ? "matrix.txt" : matrix) + ":" + line.number() + ": ";
             RunCommand command = new RunCommand();
             try {
                 new CommandLine(command).parseArgs(line.words().toArray(String[]::new));
                 command.options.classPath.orOf(classPath);
                 command.machines.refuse("in a matrix");
+                if (matrix == null && !findSchedule(command.options)) {
+                    console.line("left out: " + line.text() + "  its schedule is in a checkout of Faultline only");
+                    continue;
+                }
                 command.options.resolve(first);
             } catch (CommandLine.ParameterException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(where + e.getMessage(), e);
@@ -47,6 +54,19 @@ record NightlyTests(@Nullable Path matrix, ClassPathOption classPath, Console co
             entries.add(new Entry(line.text(), command.options, new ArrayList<>()));
         }
         return entries;
+    }
+
+    static List<Matrix.Line> ofTheTable() {
+        return Table.rows().stream().filter(Row::isNightly).map(Row::line).toList();
+    }
+
+    /** The table names schedules from the top of the project, wherever the user stands. False when it is not there. */
+    private static boolean findSchedule(TestOptions options) {
+        if (options.schedule == null) {
+            return true;
+        }
+        options.schedule = Path.of(System.getProperty("faultline.home", ".")).resolve(options.schedule);
+        return Files.exists(options.schedule);
     }
 
     /** A test of the user's own with a fault that this machine does not allow is refused, one of ours left out. */

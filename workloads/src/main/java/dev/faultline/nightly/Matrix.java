@@ -38,11 +38,16 @@ public final class Matrix {
 
     /** The one that comes with Faultline. */
     public static List<Line> standard() {
+        return lines(standardText());
+    }
+
+    /** The same as it is written, with its comments. */
+    public static String standardText() {
         try (InputStream in = Matrix.class.getResourceAsStream("matrix.txt")) {
             if (in == null) {
                 throw new IllegalStateException("matrix.txt is missing");
             }
-            return lines(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

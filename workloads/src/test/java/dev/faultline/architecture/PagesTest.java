@@ -31,6 +31,9 @@ class PagesTest {
                         "nodeimage/README.md",
                         "nodeimage/leaderless.md",
                         "results/README.md",
+                        "workloads/compare.md",
+                        "workloads/found.md",
+                        "workloads/src/it/compose/not-run/README.md",
                         "workloads/README.md")
                 .map(TOP::resolve);
     }

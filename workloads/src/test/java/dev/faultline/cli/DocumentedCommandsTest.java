@@ -29,6 +29,8 @@ class DocumentedCommandsTest {
                 "nodeimage/leaderless.md",
                 "results/README.md",
                 "workloads/README.md",
+                "workloads/compare.md",
+                "workloads/src/it/compose/not-run/README.md",
                 "workloads/hosts.md",
                 "workloads/own-system.md")) {
             pages.append(Files.readString(Path.of("..").resolve(page))).append('\n');

@@ -3,6 +3,10 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.catalogue.Faults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ListCommandTest {
@@ -30,5 +34,22 @@ class ListCommandTest {
         Terminal.Ended ended = Terminal.run("generate-completion");
         assertThat(ended.code()).isZero();
         assertThat(String.join("\n", ended.out())).contains("nightly", "--fault-limit", "complete ");
+    }
+
+    @Test
+    void every_system_has_verdicts_that_are_known() {
+        List<String> out = Terminal.run("list").out();
+
+        assertThat(out).contains("  etcd           INVALID  register reads=serializable (partition)");
+        assertThat(Catalogue.SYSTEMS.keySet())
+                .as("systems with rows in matrix.txt")
+                .allMatch(name -> out.stream().anyMatch(line -> line.matches("  " + name + " +(IN)?VALID .*")));
+    }
+
+    @Test
+    void the_page_of_what_was_found_is_current() throws IOException {
+        assertThat(Files.readAllLines(Path.of("found.md")))
+                .as("./faultline list --found > workloads/found.md")
+                .containsExactlyElementsOf(Terminal.run("list", "--found").out());
     }
 }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Matrix;
+import dev.faultline.table.Row;
+import dev.faultline.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,10 +82,21 @@ class NightlyCommandTest {
     /** Otherwise the night of everybody who brings none of their own would end before it began. */
     @Test
     void every_line_of_the_matrix_that_comes_along_is_a_test_with_an_expected_verdict() {
-        assertThat(Matrix.standard()).hasSizeGreaterThan(3).allSatisfy(line -> {
+        Stream<Row> rows = Table.rows().stream().flatMap(row -> Stream.concat(Stream.of(row), row.inBuild().stream()));
+        assertThat(rows).hasSizeGreaterThan(3).allSatisfy(row -> {
             RunCommand command = new RunCommand();
-            new CommandLine(command).parseArgs(line.words().toArray(String[]::new));
+            new CommandLine(command).parseArgs(row.words(Path.of("..")).toArray(String[]::new));
+            command.options.expect = row.verdict();
             assertThat(command.options.resolve(new Seed(1)).expect()).isNotNull();
         });
+    }
+
+    @Test
+    void a_night_leaves_out_the_rows_that_are_known_for_one_seed_only() {
+        assertThat(NightlyTests.ofTheTable())
+                .hasSizeLessThan(Matrix.standard().size())
+                .isEqualTo(Matrix.standard().stream()
+                        .filter(line -> !line.words().contains("--seed"))
+                        .toList());
     }
 }

@@ -19,8 +19,7 @@ class EtcdDiskIT {
 
     @Test
     void registers_stay_linearizable_while_disks_lose_tear_slow_fail_and_are_full() throws Exception {
-        Harness run = Harness.run(
-                results, "run", "--nodes=3", "--faults=disk", "--fault-interval=1s", "--time-limit=34", "--seed=1");
+        Harness run = Harness.ofRow(results, "etcd-disks");
         assertThat(run.exitCode()).as(run.output()).isZero();
         List<Window> windows = run.faults().faults();
         assertThat(windows)

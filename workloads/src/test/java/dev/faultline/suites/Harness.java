@@ -1,12 +1,15 @@
 package dev.faultline.suites;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Background;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.table.Row;
+import dev.faultline.table.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,6 +53,28 @@ final class Harness {
         harness.process.waitFor();
         System.out.println(harness.output());
         return harness;
+    }
+
+    /** Runs a row of the table, which must come to its verdict. */
+    static Harness ofRow(Path results, Row row) throws IOException, InterruptedException {
+        Harness run = run(
+                results,
+                Stream.concat(Stream.of("run"), row.words(Path.of("..")).stream())
+                        .toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.output()).isBetween(0, 2);
+        assertThat(run.verdict().verdict()).as(run.output()).isEqualTo(row.verdict());
+        return run;
+    }
+
+    /** The same of the row with the note {@code suite NAME}. */
+    static Harness ofRow(Path results, String name) throws IOException, InterruptedException {
+        return ofRow(
+                results,
+                Table.rows().stream()
+                        .filter(row -> row.suite().filter(name::equals).isPresent())
+                        .findFirst()
+                        .flatMap(Row::inBuild)
+                        .orElseThrow());
     }
 
     int exitCode() throws InterruptedException {

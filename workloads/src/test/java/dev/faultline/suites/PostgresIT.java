@@ -17,17 +17,9 @@ class PostgresIT {
     @TempDir
     Path results;
 
-    private Harness run(String workload, String... more) throws Exception {
-        String[] common = {"run", "--system=postgres", "--workload=" + workload, "--concurrency=8", "--seed=1"};
-        String[] all = java.util.stream.Stream.of(common, more)
-                .flatMap(java.util.Arrays::stream)
-                .toArray(String[]::new);
-        return Harness.run(results, all);
-    }
-
     @Test
     void serializable_transfers_keep_the_total_though_the_server_is_killed_and_stalls() throws Exception {
-        Harness run = run("bank", "--faults=kill,pause", "--time-limit=22");
+        Harness run = Harness.ofRow(results, "postgres-serializable");
         assertThat(run.verdict().sentence()).contains("no read showed money made, lost or owed");
         assertThat(run.exitCode()).isZero();
         assertThat(run.faults().faults()).extracting(FaultsRecord.Window::kind).contains("kill", "pause");
@@ -46,7 +38,7 @@ class PostgresIT {
 
     @Test
     void read_committed_transfers_are_found_to_overwrite_one_another() throws Exception {
-        Harness run = run("bank", "--option=isolation=read-committed", "--time-limit=6");
+        Harness run = Harness.ofRow(results, "postgres-read-committed");
         assertThat(run.exitCode()).isEqualTo(1);
         VerdictRecord verdict = run.verdict();
         assertThat(verdict.verdict()).isEqualTo("invalid");
@@ -57,7 +49,7 @@ class PostgresIT {
 
     @Test
     void snapshots_are_found_not_to_be_serializable() throws Exception {
-        Harness run = run("append", "--option=isolation=repeatable-read", "--time-limit=6");
+        Harness run = Harness.ofRow(results, "postgres-snapshots");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.verdict().sentence()).startsWith("not serializable: G2-item (write skew), ");
         assertThat(run.verdict().story()).anyMatch(sentence -> sentence.startsWith("T1 must come before T2: "));

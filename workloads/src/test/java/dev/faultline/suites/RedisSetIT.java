@@ -22,17 +22,7 @@ class RedisSetIT {
 
     @Test
     void acknowledged_elements_are_found_lost_when_the_primary_is_cut_off_with_its_clients() throws Exception {
-        Harness run = Harness.run(
-                results,
-                "run",
-                "--system=redis",
-                "--workload=set",
-                "--nodes=3",
-                "--faults=partition",
-                "--targets=leader",
-                "--time-limit=20",
-                "--objective=lost-writes<1",
-                "--seed=8");
+        Harness run = Harness.ofRow(results, "redis-cut-off");
         assertThat(run.exitCode()).isEqualTo(1);
         VerdictRecord verdict = run.verdict();
         assertThat(verdict.verdict()).isEqualTo("invalid");

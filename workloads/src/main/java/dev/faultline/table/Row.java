@@ -1,0 +1,119 @@
+package dev.faultline.table;
+
+import dev.faultline.nightly.Matrix;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A configuration and the verdict that must come out of it.
+ *
+ * @param line the options of {@code run}, each followed by its value
+ * @param notes what else is said of it
+ */
+public record Row(Matrix.Line line, Map<Note, String> notes) {
+    /** What can stand below a row, each at most once: {@code #: shows TEXT}. */
+    public enum Note {
+        /** What the verdict tells of the system, in a sentence. */
+        SHOWS,
+        /** The build runs it, with these options in place of the row's own. */
+        QUICK,
+        /** The same, but only under {@code -Dfaultline.shapes=all}. */
+        SLOW,
+        /** The name by which a suite that asserts more asks for it, and then options as for {@link #QUICK}. */
+        SUITE,
+        /** Words that the verdict's sentence holds when the build runs it. */
+        SAYS,
+        /** Each function succeeds more often than this when the build runs it. */
+        OK;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Row {
+        notes = Map.copyOf(notes);
+    }
+
+    public Optional<String> note(Note note) {
+        return Optional.ofNullable(notes.get(note));
+    }
+
+    /** The values that an option is given, such as {@code --faults}. */
+    public List<String> values(String option) {
+        return pairs(line.words()).stream()
+                .filter(pair -> pair.get(0).equals(option))
+                .map(pair -> pair.get(1))
+                .toList();
+    }
+
+    public String system() {
+        return values("--system").get(0);
+    }
+
+    String workload() {
+        return values("--workload").get(0);
+    }
+
+    /** {@code valid}, {@code invalid} or {@code unknown}. */
+    public String verdict() {
+        return values("--expect").get(0);
+    }
+
+    /** A night tries ever new seeds, and of a row that names one no other is known. */
+    public boolean isNightly() {
+        return values("--seed").isEmpty();
+    }
+
+    /** The name by which a suite asks for it. */
+    public Optional<String> suite() {
+        return note(Note.SUITE).map(text -> text.split("\\s+", 2)[0]);
+    }
+
+    /** As the build runs it, with the options of its note; empty when it does not. */
+    public Optional<Row> inBuild() {
+        return note(Note.QUICK)
+                .or(() -> note(Note.SLOW))
+                .or(() -> note(Note.SUITE).map(text -> text.replaceFirst("\\S+\\s*", "")))
+                .map(options -> options.isEmpty() ? this : with(new Matrix.Line(line.number(), options).words()));
+    }
+
+    private Row with(List<String> options) {
+        Map<String, String> merged = new LinkedHashMap<>();
+        for (List<String> pair : Stream.concat(pairs(line.words()).stream(), pairs(options).stream())
+                .toList()) {
+            // Options that can be repeated are told apart by what they set or bound.
+            boolean repeats =
+                    List.of("--option", "--fault-limit", "--objective").contains(pair.get(0));
+            merged.put(pair.get(0) + (repeats ? pair.get(1).split("[=<>]", 2)[0] : ""), String.join(" ", pair));
+        }
+        return new Row(new Matrix.Line(line.number(), String.join(" ", merged.values())), notes);
+    }
+
+    /** The options of {@code run} without {@code --expect}, given the top of the project, from which schedules are named. */
+    public List<String> words(Path top) {
+        return pairs(line.words()).stream()
+                .filter(pair -> !pair.get(0).equals("--expect"))
+                .flatMap(pair -> pair.get(0).equals("--schedule")
+                        ? Stream.of(pair.get(0), top.resolve(pair.get(1)).toString())
+                        : pair.stream())
+                .toList();
+    }
+
+    private static List<List<String>> pairs(List<String> words) {
+        List<List<String>> pairs = new ArrayList<>();
+        for (int i = 0; i < words.size(); i += 2) {
+            if (!words.get(i).matches("--[a-z-]+") || i + 1 == words.size()) {
+                throw new IllegalArgumentException("options must be written as --name value, not " + words.get(i));
+            }
+            pairs.add(words.subList(i, i + 2));
+        }
+        return pairs;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.table;
+
+import dev.faultline.harness.option.Words;
+import dev.faultline.nightly.Matrix;
+import dev.faultline.table.Row.Note;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the matrix that comes along with the notes below its rows. To a {@link Matrix} those are comments. */
+public final class Table {
+    private static final String NOTE = "#:";
+    private static final Map<String, Note> NOTES = Words.byName(List.of(Note.values()), Note::word);
+
+    private Table() {}
+
+    /** In the order of the file. */
+    public static List<Row> rows() {
+        return rows(Matrix.standardText());
+    }
+
+    /** @throws IllegalArgumentException in one line, with the number of the row's line */
+    static List<Row> rows(String text) {
+        List<String> all = List.of(text.split("\\R", -1));
+        List<Matrix.Line> lines = Matrix.lines(text);
+        List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            Matrix.Line line = lines.get(i);
+            int end = i + 1 < lines.size() ? lines.get(i + 1).number() - 1 : all.size();
+            try {
+                rows.add(checked(new Row(line, notes(all.subList(line.number(), end)))));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("matrix.txt:" + line.number() + ": " + e.getMessage(), e);
+            }
+        }
+        return rows;
+    }
+
+    private static Map<Note, String> notes(List<String> below) {
+        Map<Note, String> notes = new EnumMap<>(Note.class);
+        below.stream().map(String::strip).filter(line -> line.startsWith(NOTE)).forEach(line -> {
+            String[] parts = line.substring(NOTE.length()).strip().split("\\s+", 2);
+            Note note = Words.lookUp("below it", "note", parts[0], NOTES);
+            require(!notes.containsKey(note), note.word() + " is said twice");
+            notes.put(note, parts.length == 1 ? "" : parts[1]);
+        });
+        return notes;
+    }
+
+    private static Row checked(Row row) {
+        Optional<Row> built = row.inBuild();
+        for (String option : List.of("--system", "--workload", "--expect")) {
+            require(row.values(option).size() == 1, option + " must be given once");
+            require(built.orElse(row).values(option).equals(row.values(option)), "a note cannot change " + option);
+        }
+        require(
+                row.verdict().equals("valid")
+                        || !row.note(Note.SHOWS).orElse("").isEmpty(),
+                "shows is missing: what is found");
+        require(count(row, Note.QUICK, Note.SLOW, Note.SUITE) <= 1, "at most one of quick, slow and suite");
+        require(built.filter(Row::isNightly).isEmpty(), "what the build runs needs a --seed");
+        require(
+                count(row, Note.SAYS, Note.OK) == 0 || count(row, Note.QUICK, Note.SLOW) == 1,
+                "says and ok are asserted of quick and slow rows only");
+        require(row.note(Note.OK).orElse("0").matches("\\d{1,9}"), "ok must be a whole number");
+        return row;
+    }
+
+    private static long count(Row row, Note... notes) {
+        return Stream.of(notes).filter(row.notes()::containsKey).count();
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}
