@@ -49,11 +49,11 @@ record UserClasses(Map<String, SystemUnderTest> systems, Map<String, Workload<?>
         }
         Map<String, Workload<?>> workloads = new TreeMap<>();
         for (Workload<?> workload : load(Workload.class, loader)) {
-            put("workload", asked(workload, Workload::name, "name()"), workload, Catalogue.WORKLOADS, workloads);
+            put("workload", asked(workload, Workload::name, "name()"), workload, workloads);
         }
         Map<String, SystemUnderTest> byName = new TreeMap<>();
         for (SystemUnderTest system : systems) {
-            put("system", asked(system, SystemUnderTest::name, "name()"), system, Catalogue.SYSTEMS, byName);
+            put("system", asked(system, SystemUnderTest::name, "name()"), system, byName);
         }
         return new UserClasses(byName, workloads);
     }
@@ -120,13 +120,14 @@ record UserClasses(Map<String, SystemUnderTest> systems, Map<String, Workload<?>
         return words.lines().findFirst().orElse(words);
     }
 
-    private static <T> void put(String kind, String name, T thing, Map<String, T> ours, Map<String, T> theirs) {
+    /** It may be called like one of ours, and then takes its place: ours may have come later. */
+    private static <T> void put(String kind, String name, T thing, Map<String, T> theirs) {
         String type = thing.getClass().getName();
         if (!name.matches("[\\w.-]+")) { // run folders have it
             throw new IllegalArgumentException("--classpath: the name of " + kind + " " + type
                     + " may have letters, digits, dots, dashes and underscores, not \"" + name + "\"");
         }
-        T other = ours.containsKey(name) ? ours.get(name) : theirs.put(name, thing);
+        T other = theirs.put(name, thing);
         if (other != null) {
             throw new IllegalArgumentException("--classpath: two " + kind + "s are called " + name + ": "
                     + other.getClass().getName() + " and " + type);

@@ -85,6 +85,14 @@ class ClassPathTest {
     /** One that is called like another. */
     public static final class Twin extends Own {}
 
+    /** One that is called like one of Faultline's. */
+    public static final class Namesake extends Own {
+        @Override
+        public String name() {
+            return "etcd";
+        }
+    }
+
     /** One that is called as no folder can be. */
     public static final class Misnamed extends Own {
         @Override
@@ -262,6 +270,13 @@ class ClassPathTest {
                 "list",
                 "--classpath",
                 path);
+    }
+
+    @Test
+    void a_system_of_the_user_takes_the_place_of_ours_of_that_name() throws IOException {
+        ClassPathOption option = new ClassPathOption();
+        option.given = naming(SystemUnderTest.class, Namesake.class.getName()).toString();
+        assertThat(option.system("etcd")).isInstanceOf(Namesake.class);
     }
 
     @Test
