@@ -67,6 +67,12 @@ public final class Revival {
         nodes.forEach(node -> awaitAnswer(node, started.contains(node)));
     }
 
+    /** A system that is slow to start for the first time is so again, though it has no cluster to form. */
+    private Duration toAnswer() {
+        Duration part = field.system().startsWithin().dividedBy(3);
+        return part.compareTo(TO_ANSWER) > 0 ? part : TO_ANSWER;
+    }
+
     /** Whether there was none. */
     boolean startWhereNoneRuns(Node node) {
         boolean none = field.system().process(node).isEmpty();
@@ -85,7 +91,7 @@ public final class Revival {
      */
     void awaitAnswer(Node node, boolean started) {
         AtomicBoolean done = new AtomicBoolean(started);
-        boolean answers = Await.until(field.clock(), TO_ANSWER, PACE, () -> {
+        boolean answers = Await.until(field.clock(), toAnswer(), PACE, () -> {
             if (field.system().ready(node)) {
                 return true;
             }
