@@ -39,6 +39,9 @@ final class SystemImage {
                     if (context.files().containsKey(ProgramJars.LIST)) {
                         new ProgramJars(machine).fetch(system, folder);
                     }
+                    if (context.files().containsKey(GoPrograms.LIST)) {
+                        new GoPrograms(machine).build(system, folder);
+                    }
                     docker.build(image, folder, List.of("--build-arg", "BASE=" + node));
                     return image;
                 });

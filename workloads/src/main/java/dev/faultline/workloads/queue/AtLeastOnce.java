@@ -37,7 +37,7 @@ final class AtLeastOnce {
     static Generator operations() {
         return mix(
                 new Weighted(3, repeat(turn -> new Operation("enqueue", turn.ordinal()))),
-                new Weighted(2, repeat(Operation.of("dequeue"))));
+                new Weighted(1, repeat(Operation.of("dequeue"))));
     }
 
     /** Every client dequeues, no slower than it worked before, until the broker tells it that the queue is empty. */

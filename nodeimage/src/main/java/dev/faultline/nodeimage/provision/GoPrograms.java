@@ -1,0 +1,35 @@
+package dev.faultline.nodeimage.provision;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * The programs of a system that no package has: the tools that the {@code go.mod} beside its Dockerfile names. This machine's own Go builds
+ * them, which knows its proxies and certificates.
+ */
+final class GoPrograms {
+    static final String LIST = "go.mod";
+
+    private final Machine machine;
+
+    GoPrograms(Machine machine) {
+        this.machine = machine;
+    }
+
+    /** Puts them into the folder {@code bin} of the context. A Go that is too old for them gets a newer one, or says which it takes. */
+    void build(String system, Path context) {
+        String go = ToxiproxyImage.findGo(machine)
+                .orElseThrow(() -> new ProvisioningException("the image of " + system
+                        + " needs a current Go, on the PATH or in /usr/local/go: install it from https://go.dev/dl"));
+        Command command = Command.of(
+                        go, "-C", context.toString(), "build", "-mod=mod", "-ldflags=-s -w", "-o", "bin/", "tool")
+                .with("CGO_ENABLED", "0")
+                .with("GOOS", "linux")
+                .with("GOWORK", "off")
+                .within(Duration.ofMinutes(15));
+        Result result = machine.run(new EnvironmentProxies(machine).onto(command));
+        if (!result.ok()) {
+            throw ProvisioningException.of("building the programs of " + system, command, result);
+        }
+    }
+}

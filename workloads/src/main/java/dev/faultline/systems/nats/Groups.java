@@ -1,0 +1,115 @@
+package dev.faultline.systems.nats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Node;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * JetStream's Raft groups, as each node tells of them on its monitoring port.
+ *
+ * @param told nothing of a node that does not answer
+ */
+record Groups(List<Node> nodes, List<Group> told) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /**
+     * What one node knows of one group.
+     *
+     * @param leader empty for none
+     * @param current whether no replica lags, which only the leader knows
+     * @param written messages so far, of a stream
+     */
+    record Group(String teller, String name, String leader, boolean current, long written) {
+        private static Group of(Node teller, String name, JsonNode cluster, long written) {
+            boolean current = cluster.path("replicas")
+                    .valueStream()
+                    .allMatch(replica -> replica.path("current").asBoolean());
+            return new Group(teller.name(), name, cluster.path("leader").asText(), current, written);
+        }
+    }
+
+    static Groups of(List<Node> nodes, Duration patience) {
+        return new Groups(
+                nodes,
+                AllAtOnce.map(nodes, node -> view(node, patience).orElse(List.of())).stream()
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    /** Empty when the node does not answer. */
+    static Optional<List<Group>> view(Node node, Duration patience) {
+        try (Socket socket = new Socket()) {
+            socket.connect(node.fromHere(Nats.MONITOR_PORT), (int) patience.toMillis());
+            socket.setSoTimeout((int) patience.toMillis());
+            socket.getOutputStream().write("GET /jsz?consumers=true HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+            String reply = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            int body = reply.indexOf('{');
+            return body < 0 ? Optional.empty() : Optional.of(parse(node, reply.substring(body)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    static List<Group> parse(Node teller, String reply) throws IOException {
+        JsonNode all = JSON.readTree(reply);
+        List<Group> groups = new ArrayList<>(List.of(Group.of(teller, "the cluster", all.path("meta_cluster"), 0)));
+        for (JsonNode stream : all.findPath("stream_detail")) {
+            groups.add(Group.of(
+                    teller,
+                    "stream " + stream.path("name").asText(),
+                    stream.path("cluster"),
+                    stream.at("/state/last_seq").asLong()));
+            for (JsonNode consumer : stream.path("consumer_detail")) {
+                groups.add(Group.of(teller, "consumer " + consumer.path("name").asText(), consumer.path("cluster"), 0));
+            }
+        }
+        return groups;
+    }
+
+    /** Whom a majority names for the stream that clients use, which is the one with the most messages. */
+    Optional<Node> leader() {
+        return told.stream()
+                .filter(group -> group.written() > 0)
+                .max(Comparator.comparingLong(Group::written))
+                .flatMap(used -> nodes.stream()
+                        .filter(node -> votes(used.name(), node.name()) > nodes.size() / 2)
+                        .findFirst());
+    }
+
+    private long votes(String name, String leader) {
+        return told.stream()
+                .filter(group -> group.name().equals(name) && group.leader().equals(leader))
+                .count();
+    }
+
+    /** Empty when all is well. */
+    Optional<String> amiss() {
+        for (Node node : nodes) {
+            if (told.stream().noneMatch(group -> group.teller().equals(node.name()))) {
+                return Optional.of(node + " does not answer");
+            }
+        }
+        for (Group group : told) {
+            if (group.leader().isEmpty()) {
+                return Optional.of(group.teller() + " knows no leader of " + group.name());
+            }
+            if (votes(group.name(), group.leader()) < nodes.size()) {
+                return Optional.of("not all take " + group.leader() + " for the leader of " + group.name());
+            }
+            if (group.teller().equals(group.leader()) && !group.current()) {
+                return Optional.of("a replica of " + group.name() + " is not current");
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,201 @@
+package dev.faultline.systems.nats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.Registers;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasClock;
+import dev.faultline.harness.system.HasDisk;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.Killable;
+import dev.faultline.harness.system.NodeRange;
+import dev.faultline.harness.system.Pausable;
+import dev.faultline.harness.system.Processes;
+import dev.faultline.harness.system.Stoppable;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * NATS with JetStream. The queue, its consumer and the bucket of registers are each a Raft group of all nodes. A group takes 4 to 9 s to
+ * miss its leader, which no setting changes.
+ */
+public final class Nats
+        implements SystemUnderTest,
+                Killable,
+                Stoppable,
+                Pausable,
+                HasClock,
+                HasDisk,
+                HasLeader,
+                Registers.Offered,
+                BrokerQueues.Offered {
+    static final int CLIENT_PORT = 4222;
+    static final int MONITOR_PORT = 8222;
+    private static final int ROUTE_PORT = 6222;
+    private static final String DATA = "/var/lib/faultline/nats";
+    private static final String LOG = "/var/log/faultline/nats.log";
+    private static final String SETTINGS = "/etc/faultline/nats.conf";
+    private static final String PROGRAM = "/usr/local/bin/nats-server";
+    private static final String VERSION = "version";
+    private static final String OF_DEBIAN = "2.9";
+    private static final String SYNC = "sync-interval";
+    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration TO_CREATE = Duration.ofSeconds(10);
+
+    @Override
+    public Optional<String> image() {
+        return Optional.of(name());
+    }
+
+    @Override
+    public List<Option> options() {
+        return List.of(
+                Option.oneOf(
+                        VERSION,
+                        "of the server; 2.9 is Debian's, and goes with sync-interval=default",
+                        "2.15",
+                        OF_DEBIAN),
+                Option.oneOf(
+                        SYNC,
+                        "always: a message is synced to disk before it is acknowledged; default: minutes later",
+                        "always",
+                        "default"),
+                NatsRegisters.READS);
+    }
+
+    @Override
+    public void requireConsistent(Options options) {
+        if (options.get(VERSION).equals(OF_DEBIAN) && syncsAlways(options)) {
+            throw new IllegalArgumentException(SYNC + ": must be default with version=2.9, which cannot sync always");
+        }
+    }
+
+    private static boolean syncsAlways(Options options) {
+        return options.get(SYNC).equals("always");
+    }
+
+    @Override
+    public Ports ports() {
+        return Ports.client(CLIENT_PORT, MONITOR_PORT).peer(ROUTE_PORT);
+    }
+
+    @Override
+    public boolean dialsEndpoints() {
+        return true;
+    }
+
+    /** A stream has five replicas at most. */
+    @Override
+    public NodeRange nodes() {
+        return new NodeRange(3, 5, 3);
+    }
+
+    /** {@code nats-server: v2.9.10}. */
+    @Override
+    public String version(Node node) {
+        return node.shell().exec(PROGRAM, "--version").orThrow().replaceFirst(".*: v", "");
+    }
+
+    @Override
+    public void start(Node node, Cluster cluster, Options options, boolean fresh) {
+        if (fresh) {
+            node.shell()
+                    .exec("ln", "-sf", "/opt/nats/" + options.get(VERSION) + "/nats-server", PROGRAM)
+                    .orThrow();
+            node.shell().upload(settings(node, cluster, options).getBytes(UTF_8), SETTINGS, 0644);
+        }
+        node.shell().daemon(LOG, List.of(PROGRAM, "--config", SETTINGS));
+    }
+
+    /** By its pings a route that was cut is given up and dialled anew, sooner than TCP would try it again. */
+    private static String settings(Node node, Cluster cluster, Options options) {
+        String routes = cluster.nodes().stream()
+                .map(peer -> "nats://" + peer.address() + ":" + ROUTE_PORT)
+                .collect(Collectors.joining(", "));
+        return """
+                server_name: %s
+                port: %d
+                http_port: %d
+                ping_interval: "2s"
+                cluster { name: faultline, port: %d, routes: [%s] }
+                jetstream {
+                  store_dir: "%s"
+                  max_file_store: 10GB
+                  %s
+                }
+                """.formatted(
+                        node.name(),
+                        CLIENT_PORT,
+                        MONITOR_PORT,
+                        ROUTE_PORT,
+                        routes,
+                        DATA,
+                        syncsAlways(options) ? "sync_interval: always" : "");
+    }
+
+    @Override
+    public Duration startsWithin() {
+        return Duration.ofMinutes(2);
+    }
+
+    @Override
+    public void onceUp(Cluster cluster, Options options) throws Exception {
+        try (NatsConnection connection = new NatsConnection(cluster.nodes().get(0), TO_CREATE)) {
+            NatsQueues.create(connection.management(), cluster.nodes().size());
+            NatsRegisters.create(connection.management(), cluster.nodes().size(), options);
+        }
+    }
+
+    @Override
+    public boolean ready(Node node) {
+        return Groups.view(node, GLANCE).isPresent();
+    }
+
+    @Override
+    public Optional<Process> process(Node node) {
+        return Processes.named(node, "nats-server");
+    }
+
+    @Override
+    public Optional<Node> leader(Cluster cluster) {
+        return Groups.of(cluster.nodes(), GLANCE).leader();
+    }
+
+    @Override
+    public String recoveryCriterion() {
+        return "all nodes agree on the leader of every Raft group, and its replicas are current";
+    }
+
+    @Override
+    public Optional<String> recovered(Cluster cluster, Duration patience) {
+        return Groups.of(cluster.nodes(), patience).amiss();
+    }
+
+    @Override
+    public String dataDirectory() {
+        return DATA;
+    }
+
+    @Override
+    public List<String> logs() {
+        return List.of(LOG);
+    }
+
+    @Override
+    public Registers registers(Node node, Options options, Duration timeout) throws Exception {
+        return new NatsRegisters(new NatsConnection(node, timeout), options);
+    }
+
+    @Override
+    public BrokerQueues queues(Node node, Options options, Duration timeout) throws Exception {
+        return new NatsQueues(new NatsConnection(node, timeout), timeout);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.faultline.systems.nats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.DefiniteFailure;
+import io.nats.client.JetStream;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.Message;
+import io.nats.client.Subscription;
+import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.ConsumerInfo;
+import io.nats.client.api.RetentionPolicy;
+import io.nats.client.api.StreamConfiguration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** A stream that keeps a message until it is acknowledged, and one durable consumer from which all clients pull. */
+final class NatsQueues implements BrokerQueues {
+    private static final String CONSUMER = "workers";
+    private static final Duration AGAIN_AFTER = Duration.ofSeconds(3);
+    private static final byte[] ONE_AT_ONCE = "{\"batch\":1,\"no_wait\":true}".getBytes(UTF_8);
+
+    /** "No Messages", and "Requests Pending" when others were first. */
+    private static final Set<Integer> NOTHING = Set.of(404, 408);
+
+    private final NatsConnection connection;
+    private final Duration timeout;
+    private final Subscription inbox;
+    private final List<Message> unacknowledged = new ArrayList<>();
+
+    NatsQueues(NatsConnection connection, Duration timeout) {
+        this.connection = connection;
+        this.timeout = timeout;
+        this.inbox = connection.driver.subscribe(connection.driver.createInbox());
+    }
+
+    /** Does nothing when they are there. */
+    static void create(JetStreamManagement management, int replicas) throws IOException, JetStreamApiException {
+        management.addStream(StreamConfiguration.builder()
+                .name(QUEUE)
+                .subjects(QUEUE)
+                .retentionPolicy(RetentionPolicy.WorkQueue)
+                .replicas(replicas)
+                .build());
+        management.addOrUpdateConsumer(
+                QUEUE,
+                ConsumerConfiguration.builder()
+                        .durable(CONSUMER)
+                        .ackPolicy(AckPolicy.Explicit)
+                        .ackWait(AGAIN_AFTER)
+                        .build());
+    }
+
+    @Override
+    public void enqueue(String queue, long value) throws Exception {
+        JetStream stream = connection.driver.jetStream(connection.patience);
+        NatsConnection.publish(() -> stream.publish(queue, NatsConnection.bytes(value)));
+    }
+
+    /** A pull of our own, as the driver's does not tell a consumer that has nothing from one that does not answer. */
+    @Override
+    public @Nullable Long dequeue(String queue) throws Exception {
+        connection.driver.publish(
+                "$JS.API.CONSUMER.MSG.NEXT." + queue + "." + CONSUMER, inbox.getSubject(), ONE_AT_ONCE);
+        Message message = inbox.nextMessage(timeout);
+        if (message == null) {
+            throw new TimeoutException("the consumer does not answer");
+        }
+        if (message.isStatusMessage()) {
+            if (NOTHING.contains(message.getStatus().getCode())) {
+                return null;
+            }
+            throw new DefiniteFailure(message.getStatus().getMessageWithCode());
+        }
+        long value = NatsConnection.value(message.getData());
+        unacknowledged.add(message);
+        return value;
+    }
+
+    @Override
+    public void acknowledge(String queue) {
+        unacknowledged.forEach(Message::ack);
+        unacknowledged.clear();
+    }
+
+    @Override
+    public boolean isEmpty(String queue) throws Exception {
+        ConsumerInfo consumer = connection.management().getConsumerInfo(queue, CONSUMER);
+        // Of a consumer that has no leader any replica may tell, with no figures.
+        return consumer.getClusterInfo() != null
+                && consumer.getClusterInfo().getLeader() != null
+                && consumer.getNumPending() == 0
+                && consumer.getNumAckPending() == 0;
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.faultline.systems.nats;
+
+import dev.faultline.harness.client.VersionedRegisters;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.KeyValue;
+import io.nats.client.KeyValueOptions;
+import io.nats.client.api.DiscardPolicy;
+import io.nats.client.api.KeyValueEntry;
+import io.nats.client.api.StreamConfiguration;
+import java.io.IOException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Keys of a bucket. A compare-and-set is an update of the revision that was read. */
+final class NatsRegisters implements VersionedRegisters {
+    static final Option READS = Option.oneOf(
+            "reads",
+            "of registers. quorum: by the leader, after a write to another key; leader: by whoever takes itself for it; direct: by any replica",
+            "quorum",
+            "leader",
+            "direct");
+
+    private static final String BUCKET = "registers";
+
+    /** "Wrong last sequence": the key has another revision, or a write to it is under way. */
+    private static final Set<Integer> OTHER_REVISION = Set.of(10071, 10164);
+
+    private final NatsConnection connection;
+    private final KeyValue bucket;
+    private final boolean writesFirst;
+
+    /** Closes the connection when the bucket is not to be had. */
+    NatsRegisters(NatsConnection connection, Options options) throws IOException {
+        this.connection = connection;
+        this.writesFirst = options.get(READS.name()).equals("quorum");
+        try {
+            this.bucket = connection.driver.keyValue(
+                    BUCKET, KeyValueOptions.builder(connection.patience).build());
+        } catch (IOException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Makes the stream that a bucket is: the driver would always let any replica answer. Does nothing when it is there. */
+    static void create(JetStreamManagement management, int replicas, Options options)
+            throws IOException, JetStreamApiException {
+        management.addStream(StreamConfiguration.builder()
+                .name("KV_" + BUCKET)
+                .subjects("$KV." + BUCKET + ".>")
+                .maxMessagesPerSubject(1)
+                .discardPolicy(DiscardPolicy.New)
+                .allowRollup(true)
+                .denyDelete(true)
+                .allowDirect(options.get(READS.name()).equals("direct"))
+                .replicas(replicas)
+                .build());
+    }
+
+    /** A leader that is cut off answers for up to 20 s, though another may lead after 4. It cannot write. */
+    @Override
+    public @Nullable Long read(String key) throws Exception {
+        if (writesFirst) {
+            write("barrier", 0);
+        }
+        return VersionedRegisters.super.read(key);
+    }
+
+    @Override
+    public @Nullable Held held(String key) throws Exception {
+        KeyValueEntry entry = bucket.get(key);
+        return entry == null ? null : new Held(NatsConnection.value(entry.getValue()), entry.getRevision());
+    }
+
+    @Override
+    public void write(String key, long value) throws Exception {
+        NatsConnection.publish(() -> bucket.put(key, NatsConnection.bytes(value)));
+    }
+
+    @Override
+    public boolean writeIf(String key, long version, long value) throws Exception {
+        try {
+            NatsConnection.publish(() -> bucket.update(key, NatsConnection.bytes(value), version));
+            return true;
+        } catch (JetStreamApiException e) {
+            if (OTHER_REVISION.contains(e.getApiErrorCode())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.faultline.systems.rabbitmq;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasClock;
+import dev.faultline.harness.system.HasDisk;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.Killable;
+import dev.faultline.harness.system.NodeRange;
+import dev.faultline.harness.system.Pausable;
+import dev.faultline.harness.system.Processes;
+import dev.faultline.harness.system.Stoppable;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * RabbitMQ with one durable queue. A node that finds itself in a minority pauses. The leader is that of the queue.
+ */
+public final class RabbitMq
+        implements SystemUnderTest, Killable, Stoppable, Pausable, HasClock, HasDisk, HasLeader, BrokerQueues.Offered {
+    static final int CLIENT_PORT = 5672;
+    static final int PEER_PORT = 25672;
+    private static final int PORT_MAPPER_PORT = 4369;
+    private static final String LOG = "/var/log/faultline/rabbitmq.log";
+    private static final String TYPE = "queue-type";
+    private static final String SYNC = "ha-sync-mode";
+    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration TO_CREATE = Duration.ofSeconds(20);
+
+    @Override
+    public String name() {
+        return "rabbitmq";
+    }
+
+    @Override
+    public Optional<String> image() {
+        return Optional.of(name());
+    }
+
+    @Override
+    public List<Option> options() {
+        return List.of(
+                Option.oneOf(
+                        TYPE,
+                        "quorum: by Raft; mirrored: a classic queue on a majority of the nodes, whose oldest mirror takes over whatever it lacks",
+                        "quorum",
+                        "mirrored"),
+                Option.oneOf(
+                        SYNC,
+                        "of mirrored queues. manual: a new mirror gets new messages only; automatic: also those that wait",
+                        "manual",
+                        "automatic"));
+    }
+
+    @Override
+    public Ports ports() {
+        return Ports.client(CLIENT_PORT).peer(PEER_PORT, PORT_MAPPER_PORT);
+    }
+
+    @Override
+    public boolean dialsEndpoints() {
+        return true;
+    }
+
+    @Override
+    public NodeRange nodes() {
+        return new NodeRange(1, 7, 3);
+    }
+
+    @Override
+    public String version(Node node) {
+        return node.shell()
+                .exec("dpkg-query", "-W", "-f", "${source:Upstream-Version}", "rabbitmq-server")
+                .orThrow();
+    }
+
+    @Override
+    public void start(Node node, Cluster cluster, Options options, boolean fresh) {
+        if (fresh) {
+            Server.configure(node, cluster.nodes());
+        }
+        node.shell().daemon(LOG, Server.command(node));
+    }
+
+    @Override
+    public Duration startsWithin() {
+        return Duration.ofMinutes(10);
+    }
+
+    @Override
+    public void onceUp(Cluster cluster, Options options) throws Exception {
+        Node first = cluster.nodes().get(0);
+        int nodes = cluster.nodes().size();
+        boolean mirrored = options.get(TYPE).equals("mirrored");
+        if (mirrored) {
+            new Broker(first, TO_CREATE).mirror(quorum(nodes), options.get(SYNC));
+        }
+        try (RabbitQueues queues = new RabbitQueues(first, TO_CREATE)) {
+            queues.declare(
+                    mirrored ? Map.of() : Map.of("x-queue-type", "quorum", "x-quorum-initial-group-size", nodes));
+        }
+    }
+
+    @Override
+    public boolean ready(Node node) {
+        return new Broker(node, GLANCE).greets();
+    }
+
+    @Override
+    public Optional<Process> process(Node node) {
+        return Processes.named(node, "beam.smp");
+    }
+
+    @Override
+    public Optional<Node> leader(Cluster cluster) {
+        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, GLANCE).leader());
+        return cluster.nodes().stream()
+                .filter(node -> named.stream().filter(Server.name(node)::equals).count() >= quorum(named.size()))
+                .findFirst();
+    }
+
+    @Override
+    public Duration leaderApart() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public String recoveryCriterion() {
+        return "every node takes clients, runs with all others, knows of no partition and is answered by the queue";
+    }
+
+    @Override
+    public Optional<String> recovered(Cluster cluster, Duration patience) {
+        return SystemUnderTest.super
+                .recovered(cluster, patience)
+                .or(() -> cluster.nodes().stream()
+                        .flatMap(node ->
+                                new Broker(node, patience).amiss(cluster.nodes().size()).stream())
+                        .findFirst());
+    }
+
+    @Override
+    public String dataDirectory() {
+        return Server.DATA;
+    }
+
+    @Override
+    public List<String> logs() {
+        return List.of(LOG);
+    }
+
+    @Override
+    public BrokerQueues queues(Node node, Options options, Duration timeout) throws Exception {
+        return new RabbitQueues(node, timeout);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.systems.rabbitmq;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.cluster.Node;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** How the server on a node is set up and called. */
+final class Server {
+    static final String DATA = "/var/lib/faultline/rabbitmq";
+
+    /** By which Erlang's nodes let each other in. */
+    static final String COOKIE = "faultline";
+
+    /** In Erlang's own terms, which need not be translated at every start. */
+    private static final String SETTINGS = "/etc/rabbitmq/advanced.config";
+
+    /** A peer that is silent for 6 s is given up; the default of 60 s would outlast every fault. */
+    private static final String WATCHFUL = "-kernel net_ticktime 6";
+
+    /** Nodes share the machine's processors: each has one scheduler, which sleeps when it has no work. */
+    private static final String FRUGAL = "+S 1:1 +SDcpu 1:1 +sbwt none +sbwtdcpu none +sbwtdio none +stbt u";
+
+    private Server() {}
+
+    static String name(Node node) {
+        return "rabbit@" + node.name();
+    }
+
+    static void configure(Node node, List<Node> nodes) {
+        String settings = """
+                [{rabbit, [
+                  {loopback_users, []},
+                  {cluster_partition_handling, pause_minority},
+                  {cluster_nodes, {[%s], disc}},
+                  {cluster_formation, [{internal_lock_retries, 50}, {discovery_retry_limit, 1}]}]}].
+                """.formatted(nodes.stream().map(Server::name).collect(Collectors.joining(", ")));
+        node.shell().upload(settings.getBytes(UTF_8), SETTINGS, 0644);
+    }
+
+    /** Without Debian's wrapper, which changes the user and keeps the output. */
+    static List<String> command(Node node) {
+        return List.of(
+                "env",
+                "LANG=C.UTF-8",
+                "RABBITMQ_NODENAME=" + name(node),
+                "RABBITMQ_MNESIA_BASE=" + DATA,
+                "RABBITMQ_LOGS=-",
+                "RABBITMQ_PLUGINS_DIR=/opt/rabbitmq/plugins",
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="
+                        + String.join(" ", FRUGAL, WATCHFUL, "-pa /opt/rabbitmq/modules -setcookie", COOKIE),
+                "/usr/lib/rabbitmq/bin/rabbitmq-server");
+    }
+}
