@@ -4,13 +4,14 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.system.Upgradable;
 import dev.faultline.nodeimage.provision.ImageFolder;
 import dev.faultline.nodeimage.provision.ProvisioningException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -77,17 +78,14 @@ final class Jars {
         if (image.isEmpty()) {
             return;
         }
-        try {
-            Path here = Files.createTempDirectory("faultline-cassandra");
-            try {
-                ImageFolder.copy(image, LIB, here);
-                upload(image, here, node);
-            } finally {
-                remove(here);
-            }
+        try (TemporaryFolder temporary = TemporaryFolder.create("cassandra")) {
+            // Below the folder's lock, which nothing out of the image may replace.
+            Path here = Files.createDirectory(temporary.path().resolve("lib"));
+            ImageFolder.copy(image, LIB, here);
+            upload(image, here, node);
         } catch (ProvisioningException e) {
             throw new ProviderException(String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new ProviderException("the jars of image " + image + " cannot be copied: " + e.getMessage(), e);
         }
     }
@@ -101,14 +99,6 @@ final class Jars {
             requireRunnable(image, jars.stream());
             for (String jar : jars) {
                 node.shell().upload(Files.readAllBytes(folder.resolve(jar)), BROUGHT + "/" + jar, 0644);
-            }
-        }
-    }
-
-    private static void remove(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
             }
         }
     }
