@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What can be wrong about a log that is sent to and polled, the worst first. The names are those of Jepsen's test of Kafka. */
 public enum LogAnomaly {
-    /** An acknowledged message that no poll returned, though later ones were returned. */
+    /** An acknowledged message that no poll returned, though later ones were returned; or one that a read of the whole log lacks. */
     LOST_WRITE("lost messages"),
     /** A message whose send had failed was polled. */
     ABORTED_READ("polled messages whose send had failed"),
@@ -16,7 +16,7 @@ public enum LogAnomaly {
     DUPLICATE("duplicated messages"),
     /** A process sent one message after another, and they stand the other way round. */
     NONMONOTONIC_SEND("messages in another order than sent"),
-    /** A consumer was not given messages that others were given, between two that it was given. */
+    /** A consumer was not given messages that others were given, between two that it was given; or all passed over one that is in the log. */
     POLL_SKIP("polls that skipped messages"),
     /** A consumer was given a message again, or an earlier one. */
     NONMONOTONIC_POLL("polls that went back");

@@ -29,12 +29,17 @@ record LogBreach(String summary, List<String> why, List<Cited> cited) {
     }
 
     private static String polled(Operation poll, String what) {
-        return Telling.who(poll) + " polled " + what + Telling.at(poll.completedAt());
+        return Telling.who(poll)
+                + (poll.function().equals("read") ? " read " : " polled ")
+                + what
+                + Telling.at(poll.completedAt());
     }
 
     private static String seen(Operation by, @Nullable Object value, long offset) {
         String at = Edn.print(value) + " at offset " + offset;
-        return by.function().equals("send") ? sent(by, value) + ", at offset " + offset : polled(by, at);
+        return !by.function().equals("read") && !LogSteps.polls(by)
+                ? sent(by, value) + ", at offset " + offset
+                : polled(by, at);
     }
 
     static LogBreach lost(PartitionLog log, PartitionLog.Message message, Operation send, Operation beyond) {
@@ -44,6 +49,44 @@ record LogBreach(String summary, List<String> why, List<Cited> cited) {
                         + ", and no poll returned it, though polls went on to offset " + log.highest,
                 List.of(sent(send, message.value), polled(beyond, "offset " + log.highest + ", which comes after it")),
                 List.of(Cited.lost(send, "sent what was lost"), Cited.context(beyond, "polled what comes after it")));
+    }
+
+    static LogBreach gone(PartitionLog log, PartitionLog.Message message, Operation send, Operation read) {
+        String where = message.offset == LogSteps.NOWHERE ? "" : " at offset " + message.offset;
+        return new LogBreach(
+                of(log.key) + "message " + Edn.print(message.value) + " is lost: it was acknowledged" + where
+                        + ", and is not in the log",
+                List.of(sent(send, message.value), polled(read, "the whole log without it")),
+                List.of(Cited.lost(send, "sent what was lost"), Cited.context(read, "read the whole log")));
+    }
+
+    /** @param shown the message itself, or another of its transaction */
+    static LogBreach undone(
+            PartitionLog log,
+            PartitionLog.Message message,
+            Operation send,
+            PartitionLog.Message shown,
+            Operation by,
+            Operation read) {
+        String value = Edn.print(message.value);
+        String what = shown == message ? "it" : Edn.print(shown.value) + " of the same transaction";
+        return new LogBreach(
+                of(log.key) + "message " + value + " is lost: it is not in the log, though " + what + " was seen",
+                List.of(sent(send, message.value), polled(by, what), polled(read, "the whole log without " + value)),
+                List.of(
+                        Cited.lost(send, "sent what was lost"),
+                        Cited.context(by, "saw that it had worked"),
+                        Cited.context(read, "read the whole log")));
+    }
+
+    static LogBreach passedOver(PartitionLog log, PartitionLog.Message message, Operation beyond, Operation read) {
+        return new LogBreach(
+                of(log.key) + "message " + Edn.print(message.value) + " stands at offset " + message.offset
+                        + ", and no poll returned it, though polls went on to offset " + log.highest,
+                List.of(polled(beyond, "offset " + log.highest), seen(read, message.value, message.offset)),
+                List.of(
+                        Cited.culprit(beyond, "polled what comes after it"),
+                        Cited.context(read, "found it in the log")));
     }
 
     static LogBreach aborted(PartitionLog log, PartitionLog.Message message, Operation send, Operation poll) {

@@ -5,12 +5,15 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,14 +21,16 @@ import java.util.TreeSet;
  * Logs as Kafka has them: a message that is sent gets an offset, and who polls is given messages in the order of their offsets, each
  * time those that follow. {@code send [key value]} is answered by {@code [key [offset value]]}, {@code poll} by {@code {key [[offset
  * value] ...]}}; {@code txn} has both as steps, {@code [[:send key value] [:poll]]}. {@code assign} and {@code subscribe} of keys say what
- * a process polls from then on. Each message is sent to a key once.
+ * a process polls from then on. Each message is sent to a key once. {@code read} of keys, answered as a poll is, returns all
+ * that these logs hold; a history need not have one.
  *
  * <p>INVALID when there is any {@link LogAnomaly}. Offsets may have gaps, as transactions leave them. Acknowledged messages behind the
- * last offset that was polled are not lost but <em>unseen</em>, and counted. UNKNOWN when no poll returned anything.
+ * last offset that was polled are not lost but <em>unseen</em>, and counted, unless a later read lacks them.
+ * UNKNOWN when no poll returned anything.
  *
  * <p>Near-linear in the number of messages.
  */
-public final class LogChecker implements Checker {
+public final class LogChecker implements Checker, TellsLosses {
     private final Set<LogAnomaly> allowed;
     private final boolean subscribersStay;
 
@@ -71,34 +76,50 @@ public final class LogChecker implements Checker {
 
     @Override
     public Finding find(History history) {
+        return judged(history).finding();
+    }
+
+    @Override
+    public Optional<Losses> losses(History history) {
+        return judged(history).losses();
+    }
+
+    private record Judged(Finding finding, Optional<Losses> losses) {}
+
+    private Judged judged(History history) {
         try {
             return judge(history);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return unknown(String.valueOf(e.getMessage()));
         }
     }
 
-    private Finding judge(History history) {
+    private Judged unknown(String cause) {
+        return new Judged(new Finding(name(), new Unknown(cause), Map.of()), Optional.empty());
+    }
+
+    private Judged judge(History history) {
         List<Operation> operations = history.operations();
         if (operations.isEmpty()) {
-            return new Finding(name(), Verdict.unknown("there is no operation"), Map.of());
+            return unknown("there is no operation");
         }
         LogBreaches breaches = new LogBreaches();
         Logs logs = Logs.of(operations, breaches);
         Consumers consumers = Consumers.follow(history, logs, breaches, subscribersStay);
         LostMessages lost = new LostMessages(history, consumers.abandoned(), breaches);
-        logs.all().forEach(lost::find);
+        lost.find(logs.all());
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("keys", logs.all().size());
         details.put("acknowledged", logs.count(message -> message.acknowledged));
         long polled = logs.count(message -> message.polledBy != PartitionLog.NOBODY);
         details.put("polled", polled);
+        details.put("polled more than once", logs.count(message -> message.polls > 1));
         details.put("unseen", lost.unseen());
         for (LogAnomaly anomaly : LogAnomaly.values()) {
             details.put(anomaly.word(), breaches.count(anomaly));
         }
         details.put("skips and steps back under subscribe", consumers.excused());
-        return new Finding(name(), verdict(breaches, polled), details);
+        return new Judged(new Finding(name(), verdict(breaches, polled), details), lost.losses());
     }
 
     private Verdict verdict(LogBreaches breaches, long polled) {

@@ -8,6 +8,7 @@ import dev.faultline.checkers.history.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ final class LogSteps {
             if (isSteps(call.result())) {
                 list(call, call.result()).forEach(step -> polled(call, step, visitor));
             } else {
-                polls(call, call.result(), visitor);
+                byKey(call, call.result(), visitor::polled);
             }
         }
     }
@@ -87,18 +88,19 @@ final class LogSteps {
     private static void polled(Operation call, @Nullable Object step, Visitor visitor) {
         List<?> answer = list(call, step);
         if (answer.size() > 1) {
-            polls(call, answer.get(1), visitor);
+            byKey(call, answer.get(1), visitor::polled);
         }
     }
 
-    private static void polls(Operation call, @Nullable Object answer, Visitor visitor) {
+    /** Tells the messages of each log in the answer to a poll or a read. */
+    static void byKey(Operation call, @Nullable Object answer, BiConsumer<Object, List<?>> told) {
         if (answer == null || (answer instanceof List<?> list && list.isEmpty())) {
             return;
         }
         if (!(answer instanceof Map<?, ?> logs)) {
             throw new MalformedOperation(call + ": expected {key [[offset value] ...]}");
         }
-        logs.forEach((key, messages) -> visitor.polled(key(key), list(call, messages)));
+        logs.forEach((key, messages) -> told.accept(key(key), list(call, messages)));
     }
 
     /** The offset in {@code [offset value]}; an answer that only says the value has none. */

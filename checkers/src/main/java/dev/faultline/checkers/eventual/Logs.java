@@ -58,9 +58,40 @@ final class Logs implements LogSteps.Visitor {
         String function = operation.function();
         if (LogSteps.has(function)) {
             LogSteps.tell(operation, this);
+        } else if (function.equals("read") && operation.argument() instanceof List<?> keys) {
+            readWhole(keys);
         } else if (!ASSIGNMENTS.contains(function) && !BESIDE.contains(function)) {
-            throw new MalformedOperation(operation + ": expected send, poll, txn, assign or subscribe");
+            throw new MalformedOperation(
+                    operation + ": expected send, poll, txn, assign or subscribe, or a read of keys");
         }
+    }
+
+    /** A log that was asked for and is not in the answer is empty. */
+    private void readWhole(List<?> keys) {
+        if (!operation.isOk()) {
+            return;
+        }
+        keys.forEach(key -> log(LogSteps.key(key)).readBy = number);
+        LogSteps.byKey(operation, operation.result(), (key, messages) -> {
+            for (Object each : messages) {
+                List<?> pair = LogSteps.pair(operation, each);
+                long offset = LogSteps.offset(operation, pair);
+                Message message = shown(log(key), pair.get(1));
+                message.readBy = number;
+                if (offset != LogSteps.NOWHERE) {
+                    place(log(key), message, offset);
+                }
+            }
+        });
+    }
+
+    private Message shown(PartitionLog log, @Nullable Object value) {
+        Message message = log.message(value);
+        if (operation.completedRank() < message.shownRank) {
+            message.shownRank = operation.completedRank();
+            message.shownBy = number;
+        }
+        return message;
     }
 
     PartitionLog log(Object key) {
@@ -113,7 +144,8 @@ final class Logs implements LogSteps.Visitor {
         for (Object each : messages) {
             List<?> pair = LogSteps.pair(operation, each);
             long offset = LogSteps.offset(operation, pair);
-            Message message = log.message(pair.get(1));
+            Message message = shown(log, pair.get(1));
+            message.polls++;
             if (operation.completedRank() < message.polledRank) {
                 message.polledRank = operation.completedRank();
                 message.polledBy = number;
@@ -153,11 +185,11 @@ final class Logs implements LogSteps.Visitor {
 
     private void judgePolled(PartitionLog log) {
         for (Message message : log.messages()) {
-            if (message.polledBy == PartitionLog.NOBODY) {
+            if (message.shownBy == PartitionLog.NOBODY) {
                 continue;
             }
             boolean sentByThen = message.sentBy != PartitionLog.NOBODY
-                    && operations.get(message.sentBy).invokedRank() < message.polledRank;
+                    && operations.get(message.sentBy).invokedRank() < message.shownRank;
             if (sentByThen) {
                 continue;
             }
@@ -165,10 +197,10 @@ final class Logs implements LogSteps.Visitor {
                 breaches.add(
                         LogAnomaly.ABORTED_READ,
                         () -> LogBreach.aborted(
-                                log, message, operations.get(message.failedBy), operations.get(message.polledBy)));
+                                log, message, operations.get(message.failedBy), operations.get(message.shownBy)));
             } else {
                 breaches.add(
-                        LogAnomaly.UNSENT_READ, () -> LogBreach.unsent(log, message, operations.get(message.polledBy)));
+                        LogAnomaly.UNSENT_READ, () -> LogBreach.unsent(log, message, operations.get(message.shownBy)));
             }
         }
     }

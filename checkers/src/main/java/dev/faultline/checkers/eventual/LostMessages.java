@@ -5,15 +5,24 @@ import dev.faultline.checkers.eventual.PartitionLog.Message;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.checkers.verdict.Losses;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Tells what is lost from what was only not polled yet: lost is what no poll returned though one went further.
  *
  * <p>A consumer of a group can have taken a message along when its poll crashed, and the group goes on behind it. So a message is not
  * called lost where such a poll can have been the one that got it, unless another consumer came by and was not given it either.
+ *
+ * <p>A read of the whole log leaves no such doubt. It must have each message whose send was known to have worked when the read began: by its
+ * acknowledgement, or because somebody was shown it or another message of its transaction. What it has, and polls passed over, was skipped.
  */
 final class LostMessages {
     private final List<Operation> operations;
@@ -23,6 +32,14 @@ final class LostMessages {
     private final int[] begun;
 
     private final int[] ended;
+
+    /** By send or transaction of unknown outcome: the one of its messages that somebody was shown first. */
+    private final Map<Integer, Message> firstShown = new HashMap<>();
+
+    /** Acknowledged sends of which it is known whether they were kept, and those that were not. */
+    private final BitSet told = new BitSet();
+
+    private final BitSet lost = new BitSet();
 
     private int unseen;
 
@@ -54,21 +71,72 @@ final class LostMessages {
         return unseen;
     }
 
-    void find(PartitionLog log) {
-        Gap[] gaps = log.gaps();
-        for (Message message : log.messages()) {
-            if (!message.acknowledged || message.polledBy != PartitionLog.NOBODY) {
-                continue;
+    Optional<Losses> losses() {
+        return told.isEmpty() ? Optional.empty() : Optional.of(new Losses(sends(told), sends(lost)));
+    }
+
+    private List<Operation> sends(BitSet numbers) {
+        return numbers.stream().mapToObj(operations::get).toList();
+    }
+
+    void find(Collection<PartitionLog> logs) {
+        logs.stream()
+                .flatMap(log -> log.messages().stream())
+                .filter(message -> message.sentBy != PartitionLog.NOBODY && !message.acknowledged)
+                .forEach(message ->
+                        firstShown.merge(message.sentBy, message, (a, b) -> a.shownRank <= b.shownRank ? a : b));
+        for (PartitionLog log : logs) {
+            Gap[] gaps = log.gaps();
+            for (Message message : log.messages()) {
+                if (message.sentBy != PartitionLog.NOBODY && !findGone(log, message) && message.acknowledged) {
+                    findPassedOver(log, message, gaps);
+                }
             }
-            boolean behind = message.offset != LogSteps.NOWHERE && message.offset < log.highest;
-            if (behind && !isTaken(message, gaps[log.index(message.offset)])) {
-                breaches.add(
-                        LogAnomaly.LOST_WRITE,
-                        () -> LogBreach.lost(
-                                log, message, operations.get(message.sentBy), operations.get(log.highestBy)));
-            } else {
-                unseen++;
-            }
+        }
+    }
+
+    /** Whether the last read of the whole log should have had it, and has not. */
+    private boolean findGone(PartitionLog log, Message message) {
+        if (log.readBy == PartitionLog.NOBODY) {
+            return false;
+        }
+        Operation read = operations.get(log.readBy);
+        Operation send = operations.get(message.sentBy);
+        Message shown = firstShown.getOrDefault(message.sentBy, message);
+        if ((message.acknowledged ? send.completedRank() : shown.shownRank) > read.invokedRank()) {
+            return false;
+        }
+        told.set(message.sentBy, message.acknowledged);
+        if (message.readBy >= log.readBy) {
+            return false;
+        }
+        lost.set(message.sentBy, message.acknowledged);
+        breaches.add(
+                LogAnomaly.LOST_WRITE,
+                () -> message.acknowledged
+                        ? LogBreach.gone(log, message, send, read)
+                        : LogBreach.undone(log, message, send, shown, operations.get(shown.shownBy), read));
+        return true;
+    }
+
+    private void findPassedOver(PartitionLog log, Message message, Gap[] gaps) {
+        if (message.polledBy != PartitionLog.NOBODY) {
+            return;
+        }
+        Operation send = operations.get(message.sentBy);
+        boolean behind = message.offset != LogSteps.NOWHERE && message.offset < log.highest;
+        if (!behind || isTaken(message, gaps[log.index(message.offset)])) {
+            unseen++;
+        } else if (message.readBy != PartitionLog.NOBODY) {
+            breaches.add(
+                    LogAnomaly.POLL_SKIP,
+                    () -> LogBreach.passedOver(
+                            log, message, operations.get(log.highestBy), operations.get(message.readBy)));
+        } else {
+            told.set(message.sentBy);
+            lost.set(message.sentBy);
+            breaches.add(
+                    LogAnomaly.LOST_WRITE, () -> LogBreach.lost(log, message, send, operations.get(log.highestBy)));
         }
     }
 

@@ -20,6 +20,9 @@ final class PartitionLog {
 
     int highestBy = NOBODY;
 
+    /** The read of the whole log that began last. */
+    int readBy = NOBODY;
+
     private final Map<@Nullable Object, Message> messages = new HashMap<>();
     private final Long2ObjectOpenHashMap<Place> places = new Long2ObjectOpenHashMap<>();
 
@@ -42,6 +45,17 @@ final class PartitionLog {
         int polledBy = NOBODY;
 
         int polledRank = Integer.MAX_VALUE;
+
+        /** The same of polls and reads of the whole log together. */
+        int shownBy = NOBODY;
+
+        int shownRank = Integer.MAX_VALUE;
+
+        /** Of the reads that had it, the one that began last. */
+        int readBy = NOBODY;
+
+        /** How many times polls returned it. */
+        int polls;
 
         /** Where it was first seen, and who saw that. */
         long offset = LogSteps.NOWHERE;

@@ -27,7 +27,7 @@ class LogCheckerTest {
     private static final int SEEDS = Integer.getInteger("faultline.eventual.seeds", 3_000);
 
     /** Calls one after the other, each {@code "process function asked -> answer"}, or with {@code fail} or {@code info} for the answer. */
-    private static History history(String... calls) {
+    static History history(String... calls) {
         List<Event> events = new ArrayList<>();
         for (String call : calls) {
             String[] parts = call.split(" -> ");

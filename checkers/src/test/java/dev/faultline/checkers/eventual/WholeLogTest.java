@@ -1,0 +1,75 @@
+package dev.faultline.checkers.eventual;
+
+import static dev.faultline.checkers.eventual.LogCheckerTest.history;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.Valid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a read of whole logs adds to polls. */
+class WholeLogTest {
+    private static final LogChecker CHECKER = new LogChecker();
+    private static final String BEGINNING = "0 send [x :a] -> [x [0 :a]]; 1 poll -> {x [[0 :a]]}; ";
+
+    private static History after(String calls) {
+        return history((BEGINNING + calls).split("; "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 send [x :b] -> [x [1 :b]] | {x [[0 :a] [1 :b]]} | {x [[0 :a]]} | :b is lost: it was acknowledged at offset 1, and is not in the log
+            0 send [y :b] -> [y [0 :b]] | {x [[0 :a]] y [[0 :b]]} | {x [[0 :a]]} | key y: message :b is lost
+            1 poll -> {} | {x [[0 :a]]} | {} | :a is lost
+            0 send [x :b] -> info; 1 poll -> {x [[1 :b]]} | {x [[0 :a] [1 :b]]} | {x [[0 :a]]} | though it was seen
+            0 txn [[:send x :b] [:send y :c]] -> info; 1 poll -> {x [[1 :b]]} | {x [[0 :a] [1 :b]] y [[0 :c]]} | {x [[0 :a] [1 :b]]} | though :b of the same transaction was seen
+            0 send [x :b] -> fail | {x [[0 :a]]} | {x [[0 :a] [1 :b]]} | though its send had failed
+            0 send [x :b] -> info | {x [[0 :a]]} | {x [[0 :a] [1 :z]]} | nobody had sent it
+            0 send [x :b] -> info | {x [[0 :a] [1 :b]]} | {x [[0 :a] [1 :b] [2 :b]]} | stands at offsets 1 and 2
+            """)
+    void a_read_has_all_that_is_known_to_be_there_and_nothing_else(
+            String calls, String right, String wrong, String told) {
+        String read = calls + "; 2 read [x y] -> ";
+        assertThat(CHECKER.check(after(read + right))).isInstanceOf(Valid.class);
+        assertThat(((Invalid) CHECKER.check(after(read + wrong))).witness().summary())
+                .contains(told);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2 read [x] -> fail",
+                "2 read [x] -> info",
+                "2 read [y] -> {}",
+                "2 read [x] -> {x [[0 :a]]}; 0 send [x :b] -> [x [1 :b]]",
+                "0 txn [[:send x :b] [:send y :c]] -> info; 2 read [x y] -> {x [[0 :a] [1 :b]]}"
+            })
+    void a_read_says_nothing_of_what_it_may_have_missed(String calls) {
+        assertThat(CHECKER.check(after(calls))).isInstanceOf(Valid.class);
+    }
+
+    @Test
+    void what_a_group_passed_over_is_skipped_and_not_lost() {
+        History history = after("0 send [x :b] -> [x [1 :b]]; 0 send [x :c] -> [x [2 :c]]; 3 subscribe [x] -> [x];"
+                + " 3 poll -> {x [[2 :c]]}; 4 poll -> {x [[2 :c]]}; 2 read [x] -> {x [[0 :a] [1 :b] [2 :c]]}");
+        assertThat(CHECKER.find(history).details())
+                .containsEntry("poll-skip", 1)
+                .containsEntry("lost-write", 0)
+                .containsEntry("polled more than once", 1L);
+    }
+
+    @Test
+    void losses_are_told_by_their_sends_once_the_log_was_read() {
+        String sent = "0 send [x :b] -> [x [1 :b]]";
+        assertThat(CHECKER.losses(after(sent))).isEmpty();
+        History history = after(sent + "; 2 read [x] -> {x [[0 :a]]}");
+        Losses losses = CHECKER.losses(history).orElseThrow();
+        assertThat(losses.told()).hasSize(2);
+        assertThat(losses.lost()).containsExactly(history.operations().get(2));
+    }
+}
