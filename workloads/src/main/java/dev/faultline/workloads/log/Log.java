@@ -1,0 +1,158 @@
+package dev.faultline.workloads.log;
+
+import static dev.faultline.harness.generator.Generators.delay;
+import static dev.faultline.harness.generator.Generators.repeat;
+import static dev.faultline.harness.generator.Generators.reserve;
+import static dev.faultline.harness.generator.Generators.then;
+import static dev.faultline.harness.generator.Generators.untilOk;
+
+import dev.faultline.checkers.eventual.LogChecker;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.MessageLogs;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Turn;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Dice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Half of the clients send messages to logs, and the others poll them, so that a send of unknown outcome costs no consumer its place. Once
+ * the cluster has recovered the logs are read whole: that shows what was lost at their ends, and what was lost after it had been polled.
+ */
+public final class Log implements Workload<MessageLogs> {
+    private static final Option CONSUMERS = Option.oneOf(
+            "consumers",
+            "assign: each polls logs of its own choice; subscribe: they are one group, which they leave and join again now and then",
+            "assign",
+            "subscribe");
+    private static final Option TRANSACTIONS = Option.oneOf(
+            "transactions",
+            "yes: up to four messages are sent as one, and one transaction in five is aborted",
+            "no",
+            "yes");
+
+    private static final int MESSAGES_MAX = 4;
+
+    /** How often any of the consumers changes what it polls, whatever the rate: a group needs time to settle. */
+    private static final int CHANGE_SECONDS = 5;
+
+    /** Long enough for transactions to time out that crashed clients have left open. */
+    private static final Duration TO_READ = Duration.ofSeconds(60);
+
+    @Override
+    public List<Option> options() {
+        return List.of(CONSUMERS, TRANSACTIONS);
+    }
+
+    @Override
+    public boolean runsOn(SystemUnderTest system) {
+        return system instanceof MessageLogs.Offered;
+    }
+
+    @Override
+    public MessageLogs open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
+        return ((MessageLogs.Offered) system).messageLogs(node, options, timeout);
+    }
+
+    @Override
+    public void warmUp(MessageLogs logs) throws Exception {
+        logs.assign(List.of(0));
+        logs.poll();
+    }
+
+    /** A producer and a consumer. */
+    @Override
+    public int group(int nodes) {
+        return 2;
+    }
+
+    @Override
+    public Generator operations(Shape shape, Options options) {
+        return repeat(turn ->
+                turn.index() < shape.clients() / 2 ? produce(turn, shape, options) : consume(turn, shape, options));
+    }
+
+    private static Operation produce(Turn turn, Shape shape, Options options) {
+        Dice dice = turn.dice();
+        if (!isTransactional(options)) {
+            return new Operation("send", List.of(dice.oneOf(keys(shape)), turn.ordinal()));
+        }
+        return new Operation(
+                "txn",
+                IntStream.rangeClosed(0, dice.below(MESSAGES_MAX))
+                        .mapToObj(
+                                i -> List.of(LogCalls.SEND, dice.oneOf(keys(shape)), turn.ordinal() * MESSAGES_MAX + i))
+                        .toList());
+    }
+
+    private static Operation consume(Turn turn, Shape shape, Options options) {
+        Dice dice = turn.dice();
+        boolean begins = turn.lastOk().isEmpty();
+        double callsBetweenChanges = Math.max(5, CHANGE_SECONDS * shape.rate() / 2);
+        if (!begins && dice.nextDouble() >= 1 / callsBetweenChanges) {
+            return Operation.of("poll");
+        }
+        String function = options.get(CONSUMERS.name());
+        int count = begins || function.equals("subscribe") ? shape.nodes() : 1 + dice.below(shape.nodes());
+        return new Operation(
+                function,
+                dice.shuffled(keys(shape)).stream().limit(count).sorted().toList());
+    }
+
+    /** Transactions take a second read: of one of unknown outcome that the first has seen a part of, the second must have all. */
+    @Override
+    public Generator finalOperations(Shape shape, Options options) {
+        Generator read = untilOk(delay(Duration.ofSeconds(1), repeat(new Operation("read", keys(shape))))
+                .timeLimit(TO_READ));
+        return reserve(1, isTransactional(options) ? then(read, read) : read, then());
+    }
+
+    private static List<Long> keys(Shape shape) {
+        return IntStream.range(0, shape.nodes()).asLongStream().boxed().toList();
+    }
+
+    private static boolean isTransactional(Options options) {
+        return options.get(TRANSACTIONS.name()).equals("yes");
+    }
+
+    @Override
+    public Completion apply(MessageLogs logs, Invocation invocation) throws Exception {
+        return LogCalls.perform(logs, invocation.function(), invocation.value());
+    }
+
+    @Override
+    public Set<String> functions() {
+        return functions(Options.resolve(options(), Map.of()));
+    }
+
+    @Override
+    public Set<String> functions(Options options) {
+        return Set.of(isTransactional(options) ? "txn" : "send", options.get(CONSUMERS.name()), "poll", "read");
+    }
+
+    @Override
+    public Set<String> reads() {
+        return Set.of("assign", "subscribe", "poll", "read");
+    }
+
+    @Override
+    public Set<String> answers() {
+        return Set.of(LogCalls.ABORTED);
+    }
+
+    @Override
+    public Checker checker(Options options) {
+        return new LogChecker();
+    }
+}
