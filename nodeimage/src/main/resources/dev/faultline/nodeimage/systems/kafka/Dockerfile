@@ -1,0 +1,13 @@
+# Kafka on top of a Faultline node. Debian has no package of it: its jars, which pom.xml names, are put into lib before this is built.
+ARG BASE
+FROM ${BASE}
+ENV DEBIAN_FRONTEND=noninteractive
+RUN apt-get update -q \
+ && mkdir -p /usr/share/man/man1 \
+ && apt-get install -q -y --no-install-recommends openjdk-17-jre-headless \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt/* /var/log/dpkg.log
+COPY lib /opt/kafka/lib
+COPY java.options archive-classes /opt/kafka/
+RUN printf '\n-cp\n%s\n' "$(ls /opt/kafka/lib/*.jar | paste -sd:)" >> /opt/kafka/java.options \
+ && sh /opt/kafka/archive-classes
+LABEL dev.faultline.image=node-kafka

@@ -1,0 +1,124 @@
+package dev.faultline.systems.kafka;
+
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What producers and consumers are told.
+ *
+ * @param node the one that they ask first; from then on they go to whichever node leads a partition
+ */
+record ClientSettings(Node node, Options options, Duration timeout) {
+    static final Option ACKS = Option.oneOf(
+            "acks",
+            "who has a message when it is acknowledged; all: every replica that is in sync; 1: the leader",
+            "all",
+            "1");
+    static final Option RETRIES = Option.oneOf(
+            "retries",
+            "whether a producer sends again; idempotent: with numbers by which brokers know a message again, as by Kafka's default and"
+                    + " in all transactions; plain: without",
+            "none",
+            "idempotent",
+            "plain");
+    static final Option ISOLATION = Option.oneOf(
+            "isolation",
+            "read-uncommitted: consumers get messages of open and aborted transactions too, as by Kafka's default",
+            "read-committed",
+            "read-uncommitted");
+    static final Option GROUP_PROTOCOL = Option.oneOf(
+            "group-protocol",
+            "who divides partitions in a group; classic: a member, while all wait; consumer: a broker",
+            "classic",
+            "consumer");
+    static final Option OFFSET_RESET = Option.oneOf(
+            "offset-reset",
+            "where a group begins that has no offset; latest: behind all that is there, as by Kafka's default",
+            "earliest",
+            "latest");
+
+    /** Readers of committed messages wait for so long behind a transaction whose client has crashed. */
+    private static final int TRANSACTION_MILLIS = 5000;
+
+    /** {@code transactions} is the workload's option. */
+    static void requireConsistent(Options options) {
+        for (var needs : List.of(Map.entry(RETRIES.name(), "idempotent"), Map.entry("transactions", "yes"))) {
+            if (options.all().entrySet().contains(needs)
+                    && !options.get(ACKS.name()).equals("all")) {
+                throw new IllegalArgumentException(
+                        "acks: must be all with " + needs + ", as Kafka allows nothing else");
+            }
+        }
+    }
+
+    boolean sendsOnce() {
+        return options.get(RETRIES.name()).equals("none");
+    }
+
+    /** @param transactionalId null for one that has no transactions */
+    Map<String, Object> producer(@Nullable String transactionalId) {
+        boolean once = transactionalId == null && sendsOnce();
+        Map<String, Object> settings = common();
+        settings.put("acks", options.get(ACKS.name()));
+        settings.put("retries", once ? 0 : Integer.MAX_VALUE);
+        settings.put(
+                "enable.idempotence",
+                transactionalId != null || options.get(RETRIES.name()).equals("idempotent"));
+        settings.put("linger.ms", 0);
+        settings.put("max.block.ms", millis());
+        settings.put("delivery.timeout.ms", millis());
+        settings.put("request.timeout.ms", once ? millis() : millis() / 2);
+        if (transactionalId != null) {
+            settings.put("transactional.id", transactionalId);
+            settings.put("transaction.timeout.ms", TRANSACTION_MILLIS);
+        }
+        return settings;
+    }
+
+    /** Of one that is in no group. */
+    Map<String, Object> consumer() {
+        Map<String, Object> settings = common();
+        settings.put("isolation.level", options.get(ISOLATION.name()).replace('-', '_'));
+        settings.put("auto.offset.reset", "earliest");
+        settings.put("enable.auto.commit", false);
+        settings.put("fetch.max.wait.ms", 50);
+        settings.put("default.api.timeout.ms", millis());
+        settings.put("request.timeout.ms", millis());
+        return settings;
+    }
+
+    /** Of a consumer in that group. */
+    Map<String, Object> member(String group) {
+        String protocol = options.get(GROUP_PROTOCOL.name());
+        Map<String, Object> settings = consumer();
+        settings.put("group.id", group);
+        settings.put("group.protocol", protocol);
+        settings.put("auto.offset.reset", options.get(OFFSET_RESET.name()));
+        settings.put("max.poll.interval.ms", BrokerSettings.GROUP_SESSION_MILLIS + millis());
+        if (protocol.equals("classic")) {
+            settings.put("session.timeout.ms", BrokerSettings.GROUP_SESSION_MILLIS);
+            settings.put("heartbeat.interval.ms", BrokerSettings.HEARTBEAT_MILLIS);
+        }
+        return settings;
+    }
+
+    private Map<String, Object> common() {
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("bootstrap.servers", node.endpoint(BrokerSettings.CLIENT_PORT));
+        // A leader that is cut off sends nobody away, as it does not know of its successor.
+        settings.put("metadata.max.age.ms", 5000);
+        settings.put("metric.reporters", "");
+        settings.put("enable.metrics.push", false);
+        return settings;
+    }
+
+    private int millis() {
+        return Math.toIntExact(timeout.toMillis());
+    }
+}

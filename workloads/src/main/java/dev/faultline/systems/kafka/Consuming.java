@@ -1,0 +1,132 @@
+package dev.faultline.systems.kafka;
+
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.client.MessageLogs.Entry;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.LongDeserializer;
+import org.apache.kafka.common.serialization.VoidDeserializer;
+
+/**
+ * A consumer of one topic. The driver takes an assignment, and polls nothing, without a word from any broker. Here a broker has to answer,
+ * or else a cluster that is down would seem to serve.
+ */
+final class Consuming implements AutoCloseable {
+    private static final Duration TO_COME = Duration.ofMillis(100);
+
+    private final String topic;
+    private final Consumer<Void, Long> consumer;
+    private final Duration timeout;
+
+    /** Where it goes on in each partition, with the leader's epoch, by which the driver notices a log that was cut short. */
+    private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
+
+    private boolean polledSinceCommit;
+
+    Consuming(String topic, Map<String, Object> settings, Duration timeout) {
+        this(topic, new KafkaConsumer<>(settings, new VoidDeserializer(), new LongDeserializer()), timeout);
+    }
+
+    Consuming(String topic, Consumer<Void, Long> consumer, Duration timeout) {
+        this.topic = topic;
+        this.consumer = consumer;
+        this.timeout = timeout;
+    }
+
+    void assign(List<Integer> keys) throws DefiniteFailure {
+        answered(consumer::listTopics);
+        List<TopicPartition> partitions =
+                keys.stream().map(key -> new TopicPartition(topic, key)).toList();
+        consumer.assign(partitions);
+        partitions.forEach(
+                partition -> consumer.seek(partition, next.getOrDefault(partition, new OffsetAndMetadata(0))));
+    }
+
+    void subscribe() throws DefiniteFailure {
+        answered(consumer::listTopics);
+        consumer.unsubscribe();
+        consumer.subscribe(List.of(topic));
+    }
+
+    boolean hasSubscribed() {
+        return !consumer.subscription().isEmpty();
+    }
+
+    /** Tells the group of all that polls have returned. Nobody waits for that: if it fails, the next commit makes up for it. */
+    void commit() {
+        if (polledSinceCommit && hasSubscribed()) {
+            polledSinceCommit = false;
+            consumer.commitAsync();
+        }
+    }
+
+    List<Entry> poll() throws DefiniteFailure {
+        List<Entry> entries = fetch();
+        if (entries.isEmpty()) {
+            Set<TopicPartition> own = consumer.assignment();
+            answered(patience -> own.isEmpty() ? consumer.listTopics(patience) : consumer.endOffsets(own, patience));
+        }
+        return entries;
+    }
+
+    /** All from where it is up to these ends, of the partitions that it is assigned. */
+    List<Entry> pollUpTo(Map<TopicPartition, Long> ends) throws DefiniteFailure {
+        List<Entry> entries = new ArrayList<>();
+        boolean reached = Await.until(Clock.system(), timeout, Duration.ZERO, () -> {
+            entries.addAll(fetch());
+            return consumer.assignment().stream()
+                    .allMatch(
+                            partition -> consumer.position(partition) >= ends.getOrDefault(partition, Long.MAX_VALUE));
+        });
+        if (!reached) {
+            throw new DefiniteFailure("the ends were not reached: " + ends);
+        }
+        return entries;
+    }
+
+    boolean hasCommitted(Map<TopicPartition, Long> ends) throws DefiniteFailure {
+        var committed = answered(patience -> consumer.committed(ends.keySet(), patience));
+        return ends.entrySet().stream().allMatch(end -> {
+            OffsetAndMetadata upTo = committed.get(end.getKey());
+            return (upTo == null ? 0 : upTo.offset()) >= end.getValue();
+        });
+    }
+
+    private List<Entry> fetch() {
+        ConsumerRecords<Void, Long> records = consumer.poll(TO_COME);
+        polledSinceCommit = true;
+        next.putAll(records.nextOffsets());
+        List<Entry> entries = new ArrayList<>();
+        records.forEach(each -> entries.add(new Entry(each.partition(), each.offset(), each.value())));
+        return entries;
+    }
+
+    /** Only for questions, which change nothing. They get half of the time, as each is but a part of an operation. */
+    private <T> T answered(Function<Duration, T> question) throws DefiniteFailure {
+        try {
+            return question.apply(timeout.dividedBy(2));
+        } catch (TimeoutException e) {
+            throw new DefiniteFailure("no broker answered: " + e.getMessage(), e);
+        }
+    }
+
+    /** Leaves its group, and commits nothing. */
+    @Override
+    public void close() {
+        consumer.close(CloseOptions.timeout(TO_COME));
+    }
+}

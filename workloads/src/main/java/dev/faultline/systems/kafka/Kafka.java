@@ -1,0 +1,202 @@
+package dev.faultline.systems.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.MessageLogs;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasClock;
+import dev.faultline.harness.system.HasDisk;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.Killable;
+import dev.faultline.harness.system.NodeRange;
+import dev.faultline.harness.system.Pausable;
+import dev.faultline.harness.system.Processes;
+import dev.faultline.harness.system.Stoppable;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/** Kafka with KRaft. Each partition has a leader of its own; the leader of the cluster is the active controller, which chooses those. */
+public final class Kafka
+        implements SystemUnderTest,
+                Killable,
+                Stoppable,
+                Pausable,
+                HasClock,
+                HasDisk,
+                HasLeader,
+                MessageLogs.Offered,
+                BrokerQueues.Offered {
+    private static final String JAVA_OPTIONS = "@/opt/kafka/java.options";
+    private static final String SETTINGS = "/etc/faultline/kafka/server.properties";
+    private static final String LOG = "/var/log/faultline/kafka.log";
+
+    /** Sixteen bytes in Base64: "faultline kafka!". */
+    private static final String CLUSTER_ID = "ZmF1bHRsaW5lIGthZmthIQ";
+
+    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration TO_ANSWER = Duration.ofSeconds(10);
+
+    @Override
+    public List<Option> options() {
+        return List.of(
+                ClientSettings.ACKS,
+                BrokerSettings.MIN_IN_SYNC,
+                BrokerSettings.UNCLEAN_ELECTION,
+                BrokerSettings.FSYNC,
+                ClientSettings.RETRIES,
+                ClientSettings.ISOLATION,
+                ClientSettings.GROUP_PROTOCOL,
+                ClientSettings.OFFSET_RESET);
+    }
+
+    @Override
+    public void requireConsistent(Options options) {
+        ClientSettings.requireConsistent(options);
+    }
+
+    @Override
+    public Ports ports() {
+        return Ports.client(BrokerSettings.CLIENT_PORT)
+                .peer(BrokerSettings.CONTROLLER_PORT, BrokerSettings.REPLICA_PORT);
+    }
+
+    @Override
+    public NodeRange nodes() {
+        return new NodeRange(3, 9, 3);
+    }
+
+    @Override
+    public int quorum(int nodes, String workload, Options options) {
+        return Math.max(quorum(nodes), (int) options.number(BrokerSettings.MIN_IN_SYNC.name()));
+    }
+
+    @Override
+    public Optional<String> image() {
+        return Optional.of("kafka");
+    }
+
+    @Override
+    public String version(Node node) {
+        return node.shell()
+                .script("basename /opt/kafka/lib/kafka_*.jar .jar | cut -d- -f2-")
+                .orThrow();
+    }
+
+    @Override
+    public void start(Node node, Cluster cluster, Options options, boolean fresh) {
+        if (fresh) {
+            node.shell()
+                    .upload(BrokerSettings.of(node, cluster.nodes(), options).getBytes(UTF_8), SETTINGS, 0644);
+            List<String> format = List.of(
+                    "java",
+                    JAVA_OPTIONS,
+                    "kafka.tools.StorageTool",
+                    "format",
+                    "--cluster-id=" + CLUSTER_ID,
+                    "--config=" + SETTINGS,
+                    "--feature=transaction.version=2");
+            node.shell().exec(startsWithin(), format).orThrow();
+        }
+        node.shell().daemon(LOG, List.of("java", JAVA_OPTIONS, "kafka.Kafka", SETTINGS));
+    }
+
+    @Override
+    public Duration startsWithin() {
+        return Duration.ofMinutes(10);
+    }
+
+    @Override
+    public void onceUp(Cluster cluster, Options options) throws IOException {
+        for (Node node : cluster.nodes()) {
+            if (!Questions.toBroker(node, TO_ANSWER).hasOrMakes(List.of(KafkaLogs.TOPIC, BrokerQueues.QUEUE))) {
+                throw new IOException(node + " lacks topics");
+            }
+        }
+        // Brokers know of a topic before they have made its logs.
+        Questions first = Questions.toBroker(cluster.nodes().get(0), TO_ANSWER);
+        for (String topic : first.metadata().buildCluster().topics()) {
+            first.ends(topic);
+        }
+    }
+
+    @Override
+    public boolean ready(Node node) {
+        return Questions.isAnsweredBy(node, GLANCE);
+    }
+
+    @Override
+    public Optional<Process> process(Node node) {
+        return Processes.named(node, "java");
+    }
+
+    @Override
+    public Optional<Node> leader(Cluster cluster) {
+        return cluster
+                .map(cluster.nodes(), node -> Questions.epochLedBy(node, GLANCE).map(epoch -> Map.entry(node, epoch)))
+                .stream()
+                .flatMap(Optional::stream)
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
+    }
+
+    @Override
+    public String recoveryCriterion() {
+        return "every node knows all brokers, and of each partition a leader and all replicas in sync";
+    }
+
+    @Override
+    public Optional<String> recovered(Cluster cluster, Duration patience) {
+        return cluster.map(cluster.nodes(), node -> amiss(node, cluster.nodes().size(), patience)).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<String> amiss(Node node, int nodes, Duration patience) {
+        try {
+            MetadataResponse known = Questions.toBroker(node, patience).metadata();
+            if (known.brokers().size() < nodes) {
+                return Optional.of(node + " knows " + known.brokers().size() + " of " + nodes + " brokers");
+            }
+            return known.topicMetadata().stream()
+                    .flatMap(topic -> topic.partitionMetadata().stream())
+                    .filter(partition -> partition.leaderId.isEmpty() || partition.inSyncReplicaIds.size() < nodes)
+                    .map(partition -> node + " says that " + partition.topicPartition + " has "
+                            + (partition.leaderId.isEmpty()
+                                    ? "no leader"
+                                    : "only " + partition.inSyncReplicaIds + " in sync"))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.of(node + " does not answer");
+        }
+    }
+
+    @Override
+    public String dataDirectory() {
+        return BrokerSettings.DATA;
+    }
+
+    @Override
+    public List<String> logs() {
+        return List.of(LOG);
+    }
+
+    @Override
+    public MessageLogs messageLogs(Node node, Options options, Duration timeout) {
+        return new KafkaLogs(new ClientSettings(node, options, timeout));
+    }
+
+    @Override
+    public BrokerQueues queues(Node node, Options options, Duration timeout) {
+        return new KafkaQueue(new ClientSettings(node, options, timeout));
+    }
+}

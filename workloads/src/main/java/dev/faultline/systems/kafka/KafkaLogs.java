@@ -1,0 +1,84 @@
+package dev.faultline.systems.kafka;
+
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.client.MessageLogs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Message;
+import org.jspecify.annotations.Nullable;
+
+/** Logs as the partitions of one topic. */
+final class KafkaLogs implements MessageLogs {
+    static final String TOPIC = "log";
+
+    private final ClientSettings settings;
+    private final Producing producer;
+    private @Nullable Consuming consumer;
+
+    KafkaLogs(ClientSettings settings) {
+        this.settings = settings;
+        this.producer = new Producing(TOPIC, settings);
+    }
+
+    @Override
+    public long send(Message message) throws Exception {
+        return producer.send(message);
+    }
+
+    @Override
+    public List<Long> sendAndCommit(List<Message> messages) throws Exception {
+        return producer.transact(messages, true);
+    }
+
+    @Override
+    public void sendAndAbort(List<Message> messages) throws Exception {
+        producer.transact(messages, false);
+    }
+
+    @Override
+    public void assign(List<Integer> keys) throws DefiniteFailure {
+        consumer(settings.consumer()).assign(keys);
+    }
+
+    @Override
+    public void subscribe() throws DefiniteFailure {
+        consumer(settings.member(TOPIC)).subscribe();
+    }
+
+    private Consuming consumer(Map<String, Object> ifNew) {
+        if (consumer == null) {
+            consumer = new Consuming(TOPIC, ifNew, settings.timeout());
+        }
+        return consumer;
+    }
+
+    @Override
+    public List<Entry> poll() throws DefiniteFailure {
+        if (consumer == null) {
+            throw new DefiniteFailure("neither assigned nor subscribed");
+        }
+        consumer.commit();
+        return consumer.poll();
+    }
+
+    @Override
+    public List<Entry> read(List<Integer> keys) throws DefiniteFailure {
+        try (Consuming reader = new Consuming(TOPIC, settings.consumer(), settings.timeout())) {
+            reader.assign(keys);
+            return reader.pollUpTo(
+                    Questions.toBroker(settings.node(), settings.timeout()).ends(TOPIC));
+        } catch (IOException e) {
+            throw new DefiniteFailure("where the logs end is not known: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (producer) {
+            if (consumer != null) {
+                consumer.close();
+            }
+        }
+    }
+}

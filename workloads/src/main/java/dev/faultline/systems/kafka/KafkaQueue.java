@@ -1,0 +1,59 @@
+package dev.faultline.systems.kafka;
+
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.client.MessageLogs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A queue as a topic whose consumers are one group. Each polls one message at a time, so that a commit is of nothing but what was dequeued. */
+final class KafkaQueue implements BrokerQueues {
+    private final Questions questions;
+    private final Producing producer;
+    private final Consuming consumer;
+
+    KafkaQueue(ClientSettings settings) {
+        Map<String, Object> member = settings.member(QUEUE);
+        member.put("max.poll.records", 1);
+        this.questions = Questions.toBroker(settings.node(), settings.timeout());
+        this.producer = new Producing(QUEUE, settings);
+        this.consumer = new Consuming(QUEUE, member, settings.timeout());
+    }
+
+    @Override
+    public void enqueue(String queue, long value) throws Exception {
+        producer.send(new MessageLogs.Message(Math.floorMod(value, producer.partitions()), value));
+    }
+
+    @Override
+    public @Nullable Long dequeue(String queue) throws DefiniteFailure {
+        if (!consumer.hasSubscribed()) {
+            consumer.subscribe();
+        }
+        List<MessageLogs.Entry> polled = consumer.poll();
+        return polled.isEmpty() ? null : polled.get(0).value();
+    }
+
+    @Override
+    public void acknowledge(String queue) {
+        consumer.commit();
+    }
+
+    @Override
+    public boolean isEmpty(String queue) throws DefiniteFailure {
+        try {
+            return consumer.hasCommitted(questions.ends(QUEUE));
+        } catch (IOException e) {
+            throw new DefiniteFailure("where the queue ends is not known: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (producer) {
+            consumer.close();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.faultline.systems.kafka;
+
+import dev.faultline.harness.cluster.Node;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
+import org.apache.kafka.common.requests.DescribeQuorumResponse;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+
+/** Asks one node what it knows itself, each time over a new connection. Kafka's clients cannot: they choose whom they ask. */
+record Questions(InetSocketAddress address, Duration patience) {
+    private static final TopicPartition QUORUM = new TopicPartition("__cluster_metadata", 0);
+
+    static Questions toBroker(Node node, Duration patience) {
+        return new Questions(node.fromHere(BrokerSettings.CLIENT_PORT), patience);
+    }
+
+    static boolean isAnsweredBy(Node node, Duration patience) {
+        try {
+            toBroker(node, patience).metadata();
+            return true;
+        } catch (IOException e) {
+            return false; // not answering is the answer
+        }
+    }
+
+    /** The epoch in which the node takes itself for the active controller; empty when it does not, or does not say. */
+    static Optional<Integer> epochLedBy(Node node, Duration patience) {
+        try {
+            var answer = (DescribeQuorumResponse) new Questions(node.fromHere(BrokerSettings.CONTROLLER_PORT), patience)
+                    .ask(new DescribeQuorumRequest.Builder(DescribeQuorumRequest.singletonRequest(QUORUM)));
+            return answer.data().topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(quorum -> quorum.errorCode() == Errors.NONE.code())
+                    .map(quorum -> quorum.leaderEpoch())
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The brokers that are up, and all topics. */
+    MetadataResponse metadata() throws IOException {
+        return (MetadataResponse) ask(MetadataRequest.Builder.allTopics());
+    }
+
+    /** Whether these topics are there, and those of groups and transactions. Being asked for one that is not, a broker has it made. */
+    boolean hasOrMakes(List<String> topics) throws IOException {
+        boolean has = ((MetadataResponse) ask(new MetadataRequest.Builder(topics, true)))
+                .errors()
+                .isEmpty();
+        for (CoordinatorType type : List.of(CoordinatorType.GROUP, CoordinatorType.TRANSACTION)) {
+            var any = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of("any"));
+            has &= ((FindCoordinatorResponse) ask(new FindCoordinatorRequest.Builder(any)))
+                    .coordinators().stream().allMatch(found -> found.errorCode() == Errors.NONE.code());
+        }
+        return has;
+    }
+
+    /**
+     * Where each partition of the topic ends, on the replica that has most; all are asked. Consumers are told less: neither of what followers
+     * still lack, nor of what stands behind an open transaction, though both may have been acknowledged.
+     */
+    Map<TopicPartition, Long> ends(String topic) throws IOException {
+        List<PartitionInfo> partitions = metadata().buildCluster().partitionsForTopic(topic);
+        if (partitions.isEmpty()) {
+            throw new IOException("topic " + topic + " is not known");
+        }
+        ListOffsetsTopic wanted = new ListOffsetsTopic().setName(topic);
+        for (PartitionInfo each : partitions) {
+            wanted.partitions()
+                    .add(new ListOffsetsPartition()
+                            .setPartitionIndex(each.partition())
+                            .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP));
+        }
+        var question = ListOffsetsRequest.Builder.forReplica(
+                        ApiKeys.LIST_OFFSETS.latestVersion(false), ListOffsetsRequest.DEBUGGING_REPLICA_ID)
+                .setTargetTimes(List.of(wanted));
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (var replica : partitions.get(0).replicas()) {
+            if (replica.isEmpty()) {
+                throw new IOException("broker " + replica.id() + " is away");
+            }
+            var answer = (ListOffsetsResponse)
+                    new Questions(new InetSocketAddress(replica.host(), replica.port()), patience).ask(question);
+            for (var end : answer.topics().get(0).partitions()) {
+                if (end.errorCode() != Errors.NONE.code()) {
+                    throw new IOException("broker " + replica.id() + " answers " + Errors.forCode(end.errorCode()));
+                }
+                ends.merge(new TopicPartition(topic, end.partitionIndex()), end.offset(), Math::max);
+            }
+        }
+        return ends;
+    }
+
+    /** In the latest version of the protocol: brokers and driver are of one release. */
+    private AbstractResponse ask(AbstractRequest.Builder<?> question) throws IOException {
+        AbstractRequest request = question.build();
+        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "faultline", 0);
+        ByteBuffer body = request.serializeWithHeader(header);
+        byte[] frame = ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                .putInt(body.remaining())
+                .put(body)
+                .array();
+        try (Socket socket = new Socket()) {
+            socket.setSoTimeout((int) patience.toMillis());
+            socket.connect(address, socket.getSoTimeout());
+            socket.getOutputStream().write(frame);
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            byte[] answer = new byte[in.readInt()];
+            in.readFully(answer);
+            return AbstractResponse.parseResponse(ByteBuffer.wrap(answer), header);
+        }
+    }
+}
