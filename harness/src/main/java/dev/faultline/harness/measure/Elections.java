@@ -1,11 +1,11 @@
 package dev.faultline.harness.measure;
 
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.store.ElectionFigures;
 import dev.faultline.harness.store.ElectionFigures.OfFault;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.NodeEvent;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** Measures detection and election by what nodes said of themselves. */
 public final class Elections {
     private final List<NodeEvent> events;
+    private final ByTime<NodeEvent> byTime;
     private final List<Window> faults;
     private final Reachability reachability;
 
     private Elections(List<NodeEvent> events, List<Window> faults) {
-        this.events = events.stream()
-                .sorted(Comparator.comparingLong(NodeEvent::time))
-                .toList();
+        this.events = events;
+        this.byTime = ByTime.of(events, NodeEvent::time);
         this.faults = faults;
         this.reachability = new Reachability(faults);
     }
@@ -42,8 +42,7 @@ public final class Elections {
     }
 
     private OfFault figures(Window fault, long until) {
-        long falseOnes = events.stream()
-                .filter(event -> event.time() >= fault.injectStart() && event.time() < until)
+        long falseOnes = byTime.during(fault.injectStart(), until - 1)
                 .filter(this::falselySuspects)
                 .count();
         String hit = Leaders.hit(fault);
@@ -72,11 +71,7 @@ public final class Elections {
     }
 
     private @Nullable NodeEvent first(long from, long until, Predicate<NodeEvent> wanted) {
-        return events.stream()
-                .filter(event -> event.time() >= from && event.time() < until)
-                .filter(wanted)
-                .findFirst()
-                .orElse(null);
+        return byTime.during(from, until - 1).filter(wanted).findFirst().orElse(null);
     }
 
     private static boolean suspects(NodeEvent event) {

@@ -54,7 +54,9 @@ final class FaultMeasurement {
                 from,
                 fault.healEnd(),
                 until,
-                calls.count(call -> calls.invokedAt(call) >= fault.injectStart() && calls.invokedAt(call) <= windowEnd),
+                calls.count(calls.around(fault.injectStart(), windowEnd)
+                        .filter(call ->
+                                calls.invokedAt(call) >= fault.injectStart() && calls.invokedAt(call) <= windowEnd)),
                 detection(failover),
                 failover,
                 from == null ? null : firstSuccess(from),
@@ -75,10 +77,12 @@ final class FaultMeasurement {
 
     private @Nullable Long detection(@Nullable Failover failover) {
         long windowEnd = fault.healEnd() == null ? CallTable.NEVER : fault.healEnd();
-        Long failed = first(call -> !calls.reply(call).serves()
-                && calls.invokedAt(call) >= previousHeal
-                && calls.invokedAt(call) <= windowEnd
-                && calls.completedAt(call) >= fault.injectStart());
+        Long failed = first(
+                fault.injectStart(),
+                call -> !calls.reply(call).serves()
+                        && calls.invokedAt(call) >= previousHeal
+                        && calls.invokedAt(call) <= windowEnd
+                        && calls.completedAt(call) >= fault.injectStart());
         Long seen = failed == null ? null : Math.max(0, failed - stoodAt);
         return Stream.of(seen, failover == null ? null : failover.nanos())
                 .filter(Objects::nonNull)
@@ -88,25 +92,25 @@ final class FaultMeasurement {
 
     private @Nullable Long firstSuccess(long start) {
         boolean[] expected = calls.among(serving);
-        Long success =
-                first(call -> calls.acknowledges(call) && calls.invokedAt(call) >= start && expected[calls.node(call)]);
+        Long success = first(
+                start,
+                call -> calls.acknowledges(call) && calls.invokedAt(call) >= start && expected[calls.node(call)]);
         return since(start, success);
     }
 
-    /** The first completion, before the end of what can be seen, of such a call. */
-    private @Nullable Long first(IntPredicate wanted) {
-        long first = CallTable.NEVER;
-        for (int call = 0; call < calls.size(); call++) {
-            if (calls.completedAt(call) < first && wanted.test(call)) {
-                first = calls.completedAt(call);
-            }
-        }
+    /** The first completion, before the end of what can be seen, of such a call; none of them is over before the start. */
+    private @Nullable Long first(long start, IntPredicate wanted) {
+        long first = calls.around(start, until)
+                .filter(wanted)
+                .mapToLong(calls::completedAt)
+                .min()
+                .orElse(CallTable.NEVER);
         return first == CallTable.NEVER || first > until ? null : first;
     }
 
     /** Completions of a table come in no order: the gaps between them show once they are sorted. */
     private long outage() {
-        long[] acknowledged = java.util.stream.IntStream.range(0, calls.size())
+        long[] acknowledged = calls.around(fault.injectStart(), until)
                 .filter(calls::acknowledges)
                 .mapToLong(calls::completedAt)
                 .filter(at -> at >= fault.injectStart() && at <= until)
@@ -134,15 +138,16 @@ final class FaultMeasurement {
         IntPredicate proved = call -> here[calls.node(call)]
                 && calls.invokedAt(call) >= proof.from()
                 && calls.completedAt(call) <= proof.to();
-        Served reads = served(call -> proved.test(call) && !calls.mutates(call));
-        Served mutations = served(call -> proved.test(call) && calls.mutates(call));
+        Served reads = served(proof, call -> proved.test(call) && !calls.mutates(call));
+        Served mutations = served(proof, call -> proved.test(call) && calls.mutates(call));
         boolean majority = !fault.majority().isEmpty() && fault.majority().containsAll(nodes);
         boolean answered = reads.served() + mutations.served() > 0;
         return new Side(nodes, majority, reads, mutations, answered ? models.of(fault, nodes) : null);
     }
 
-    private Served served(IntPredicate wanted) {
-        FaultFigures.Replies replies = calls.count(wanted);
+    private Served served(Proof proof, IntPredicate wanted) {
+        FaultFigures.Replies replies =
+                calls.count(calls.around(proof.from(), proof.to()).filter(wanted));
         return new Served(replies.served(), replies.total());
     }
 }

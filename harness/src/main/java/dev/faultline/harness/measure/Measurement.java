@@ -3,6 +3,7 @@ package dev.faultline.harness.measure;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ChargedLosses;
 import dev.faultline.harness.measure.history.LostWrites;
@@ -49,14 +50,16 @@ public record Measurement(
     public MetricsRecord of(History history, FaultsRecord faults) {
         CallTable calls = CallTable.of(history, reads, answers);
         List<FaultFigures> figures = figures(history, calls, faults.faults());
+        ByTime<Window> inForce = ByTime.ofFaults(faults.faults());
+        Predicate<Operation> inside = o -> inForce.at(o.invokedAt()).findAny().isPresent();
         return new MetricsRecord(
                 byFunction(history),
                 new TreeMap<>(Map.of(
                         MetricsRecord.ALL, latencies(history, o -> true),
                         MetricsRecord.READS, latencies(history, o -> reads.contains(o.function())),
                         MetricsRecord.MUTATIONS, latencies(history, o -> !reads.contains(o.function())),
-                        MetricsRecord.INSIDE_FAULTS, latencies(history, o -> inside(faults, o)),
-                        MetricsRecord.OUTSIDE_FAULTS, latencies(history, o -> !inside(faults, o)))),
+                        MetricsRecord.INSIDE_FAULTS, latencies(history, inside),
+                        MetricsRecord.OUTSIDE_FAULTS, latencies(history, inside.negate()))),
                 calls.count(call -> true),
                 figures,
                 recoverySeconds(faults.recovery(), figures),
@@ -82,6 +85,9 @@ public record Measurement(
     }
 
     private List<FaultFigures> figures(History history, CallTable calls, List<Window> windows) {
+        if (windows.isEmpty()) {
+            return List.of();
+        }
         LostWrites lostWrites = losses == null ? new LostWrites(history, reads, linearizable) : null;
         List<Loss> charged = losses == null ? List.of() : new ChargedLosses(losses).of(windows);
         List<FaultFigures> figures = new ArrayList<>();
@@ -107,12 +113,6 @@ public record Measurement(
         return healedAt == null
                 ? null
                 : lostWrites.between(previousHeal, healedAt, healedAt, afterHeal == null ? null : healedAt + afterHeal);
-    }
-
-    private static boolean inside(FaultsRecord faults, Operation operation) {
-        return faults.faults().stream()
-                .anyMatch(window -> operation.invokedAt() >= window.injectStart()
-                        && (window.healEnd() == null || operation.invokedAt() <= window.healEnd()));
     }
 
     private static Map<String, Map<String, Double>> byFunction(History history) {

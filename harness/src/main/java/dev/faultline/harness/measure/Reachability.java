@@ -1,5 +1,6 @@
 package dev.faultline.harness.measure;
 
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.List;
 import java.util.Set;
@@ -9,10 +10,10 @@ final class Reachability {
     private static final Set<String> NOT_RUNNING = Set.of("kill", "pause", "restart", "membership");
     private static final String CUT = "partition";
 
-    private final List<Window> faults;
+    private final ByTime<Window> faults;
 
     Reachability(List<Window> faults) {
-        this.faults = faults;
+        this.faults = ByTime.ofFaults(faults);
     }
 
     /**
@@ -20,11 +21,7 @@ final class Reachability {
      * leader that hears no answer has to step down. The margins of a fault, in which it was not proved, belong to it.
      */
     boolean hears(String hearer, String speaker, long at) {
-        return faults.stream().filter(fault -> isInForce(fault, at)).noneMatch(fault -> parts(fault, hearer, speaker));
-    }
-
-    private static boolean isInForce(Window fault, long at) {
-        return at >= fault.injectStart() && (fault.healEnd() == null || at <= fault.healEnd());
+        return faults.at(at).noneMatch(fault -> parts(fault, hearer, speaker));
     }
 
     private static boolean parts(Window fault, String one, String other) {

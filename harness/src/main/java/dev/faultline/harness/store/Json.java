@@ -13,7 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON files of a run folder. */
 public final class Json {
@@ -67,12 +71,28 @@ public final class Json {
      * @throws IllegalArgumentException when a newer Faultline wrote it, in one line
      */
     public static byte[] known(Path file, Class<?> type) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+        byte[] bytes = whole(file);
         try {
             return Formats.current(bytes, type);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Read again when it was replaced meanwhile: a run that goes on writes into the copy that it has replaced. */
+    static byte[] whole(Path file) throws IOException {
+        while (true) {
+            BasicFileAttributes before = Files.readAttributes(file, BasicFileAttributes.class);
+            byte[] bytes = Files.readAllBytes(file);
+            if (!before.isRegularFile()
+                    || state(before).equals(state(Files.readAttributes(file, BasicFileAttributes.class)))) {
+                return bytes;
+            }
+        }
+    }
+
+    private static List<@Nullable Object> state(BasicFileAttributes file) {
+        return Arrays.asList(file.fileKey(), file.lastModifiedTime(), file.size());
     }
 
     /** In terms of the file, not of the classes that read it. */

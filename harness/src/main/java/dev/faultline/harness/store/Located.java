@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ public record Located(int line, @Nullable Object value) {
      * @throws IllegalArgumentException when it is not there or no JSON, in one line with the file's line
      */
     public static Located read(Path file) {
-        try (JsonParser parser = FACTORY.createParser(Files.readAllBytes(file))) {
+        try (JsonParser parser = FACTORY.createParser(Json.whole(file))) {
             if (parser.nextToken() == null) {
                 throw new IllegalArgumentException(file + ": holds nothing");
             }

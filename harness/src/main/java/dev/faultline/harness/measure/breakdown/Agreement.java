@@ -1,12 +1,12 @@
 package dev.faultline.harness.measure.breakdown;
 
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.NodeEvent;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +18,18 @@ final class Agreement {
     /** A node has compared its copies with those of another, the event's subject, and found no difference, or has mended what differed. */
     private static final Set<String> COMPARED = Set.of("agrees", "repairs");
 
-    private final List<NodeEvent> compared;
+    private final ByTime<NodeEvent> compared;
 
     /** Who takes part: spare nodes, for one, have no copies. */
     private final Set<String> comparing = new HashSet<>();
 
     /** @param events in order of time */
     Agreement(List<NodeEvent> events) {
-        compared = events.stream()
+        List<NodeEvent> all = events.stream()
                 .filter(event -> COMPARED.contains(event.kind()) && event.subject() != null)
                 .toList();
-        compared.forEach(event -> comparing.addAll(List.of(event.node(), String.valueOf(event.subject()))));
+        compared = ByTime.of(all, NodeEvent::time);
+        all.forEach(event -> comparing.addAll(List.of(event.node(), String.valueOf(event.subject()))));
     }
 
     /** Until each two nodes that the fault kept apart had compared their copies; null where nodes do not tell, or it was never healed. */
@@ -39,23 +40,17 @@ final class Agreement {
         if (healed == null || apart.isEmpty()) {
             return null;
         }
-        Map<Set<String>, Long> first = new HashMap<>();
         long seen = healed;
-        for (NodeEvent event : compared) {
+        Iterator<NodeEvent> later = compared.during(healed, Long.MAX_VALUE).iterator();
+        while (!apart.isEmpty() && later.hasNext()) {
+            NodeEvent event = later.next();
             String other = event.subject();
-            if (event.time() >= healed && other != null && !other.equals(event.node())) {
-                first.putIfAbsent(Set.of(event.node(), other), event.time());
+            if (other != null && !other.equals(event.node())) {
+                apart.remove(Set.of(event.node(), other));
                 seen = event.time();
             }
         }
-        if (!first.keySet().containsAll(apart)) {
-            return new Recovered(null, seen - healed);
-        }
-        long last = apart.stream()
-                .mapToLong(pair -> first.getOrDefault(pair, healed))
-                .max()
-                .orElse(healed);
-        return new Recovered(last - healed, last - healed);
+        return new Recovered(apart.isEmpty() ? Long.valueOf(seen - healed) : null, seen - healed);
     }
 
     private Set<Set<String>> apart(Window fault) {

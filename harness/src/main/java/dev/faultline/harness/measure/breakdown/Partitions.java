@@ -2,6 +2,7 @@ package dev.faultline.harness.measure.breakdown;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.measure.history.ReplyCount;
 import dev.faultline.harness.store.FaultsRecord.Proof;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,23 +31,37 @@ public final class Partitions {
 
     /** A row for each proved fault that made sides. */
     public List<PartitionFigures> of(History history, List<Window> faults, List<NodeEvent> events) {
-        List<Window> parted = faults.stream().filter(Partitions::hasSides).toList();
-        List<SideCount> sides = parted.stream()
-                .flatMap(fault -> fault.sides().stream().map(side -> new SideCount(fault, side)))
-                .toList();
-        if (!sides.isEmpty()) {
-            history.operations().forEach(operation -> sides.forEach(side -> side.add(operation)));
+        List<Cut> cuts =
+                faults.stream().filter(Partitions::hasSides).map(this::cut).toList();
+        if (!cuts.isEmpty()) {
+            ByTime<Cut> proved = ByTime.of(
+                    cuts, cut -> cut.proof().from(), cut -> cut.proof().to());
+            for (Operation operation : history.operations()) {
+                proved.at(operation.invokedAt()).forEach(cut -> cut.add(operation));
+            }
         }
         Agreement agreement = new Agreement(events);
-        return parted.stream()
-                .map(fault -> new PartitionFigures(
-                        fault.name(),
-                        sides.stream()
-                                .filter(side -> side.fault == fault)
-                                .map(SideCount::figures)
-                                .toList(),
-                        agreement.after(fault)))
+        return cuts.stream()
+                .map(cut -> new PartitionFigures(
+                        cut.fault().name(),
+                        cut.sides().stream().map(SideCount::figures).toList(),
+                        agreement.after(cut.fault())))
                 .toList();
+    }
+
+    private Cut cut(Window fault) {
+        return new Cut(
+                fault,
+                Objects.requireNonNull(fault.proof()),
+                fault.sides().stream().map(SideCount::new).toList());
+    }
+
+    private record Cut(Window fault, Proof proof, List<SideCount> sides) {
+        void add(Operation operation) {
+            if (operation.completedAt() >= 0 && operation.completedAt() <= proof.to()) {
+                sides.forEach(side -> side.add(operation));
+            }
+        }
     }
 
     private static boolean hasSides(Window fault) {
@@ -58,23 +74,15 @@ public final class Partitions {
 
     /** What was asked of one side and ended while the cut is proved. */
     private final class SideCount {
-        private final Window fault;
         private final List<String> nodes;
         private final Map<Kind, ReplyCount> counts = new HashMap<>();
 
-        SideCount(Window fault, List<String> nodes) {
-            this.fault = fault;
+        SideCount(List<String> nodes) {
             this.nodes = nodes;
         }
 
         void add(Operation operation) {
-            Proof proof = fault.proof();
-            if (proof != null
-                    && operation.invokedAt() >= proof.from()
-                    && operation.completedAt() >= 0
-                    && operation.completedAt() <= proof.to()
-                    && operation.node() != null
-                    && nodes.contains(operation.node())) {
+            if (operation.node() != null && nodes.contains(operation.node())) {
                 Kind kind = new Kind(operation.function(), levels.of().apply(operation));
                 counts.computeIfAbsent(kind, any -> new ReplyCount()).add(Reply.to(operation, answers));
             }

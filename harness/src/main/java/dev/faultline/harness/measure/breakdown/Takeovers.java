@@ -1,5 +1,6 @@
 package dev.faultline.harness.measure.breakdown;
 
+import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.LoadFigures;
 import dev.faultline.harness.store.LoadFigures.Takeover;
@@ -30,16 +31,16 @@ public final class Takeovers {
         nodes.forEach(node -> all.putIfAbsent(node, 0L));
         List<NodeEvent> taken =
                 events.stream().filter(event -> event.kind().equals(TAKES_OVER)).toList();
+        ByTime<NodeEvent> byTime = ByTime.of(taken, NodeEvent::time);
         List<Takeover> takeovers = new ArrayList<>();
         for (int i = 0; i < faults.size(); i++) {
             long until = i + 1 < faults.size() ? faults.get(i + 1).injectStart() : Long.MAX_VALUE;
             Window fault = faults.get(i);
             long stoodAt = fault.injectEnd() == null ? fault.injectStart() : fault.injectEnd();
             for (String node : taken.isEmpty() ? List.<String>of() : hit(fault)) {
-                LongSummaryStatistics times = taken.stream()
+                LongSummaryStatistics times = byTime.during(fault.injectStart(), until - 1)
                         .filter(event -> node.equals(event.subject()))
                         .mapToLong(NodeEvent::time)
-                        .filter(at -> at >= fault.injectStart() && at < until)
                         .map(at -> Math.max(0, at - stoodAt))
                         .summaryStatistics();
                 boolean none = times.getCount() == 0;

@@ -5,12 +5,15 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
- * All operations of clients with a recorded time, in columns by invocation: every fault looks through all of them, and a history
+ * All operations of clients with a recorded time, in columns by invocation: every fault looks through those of its time, and a history
  * makes an object of each.
  */
 public final class CallTable {
@@ -25,6 +28,11 @@ public final class CallTable {
     private final int[] node;
     private final byte[] reply;
     private final boolean[] mutates;
+
+    /** By node, when the last mutation that it served was asked for. */
+    private final Map<Integer, Long> lastServed = new HashMap<>();
+
+    private Spans spans = new Spans(0, this::invokedAt, this::completedAt);
     private int size;
     private long lastMutation;
 
@@ -49,6 +57,7 @@ public final class CallTable {
                 table.add(operation, readsOnly || !reads.contains(operation.function()), answers);
             }
         }
+        table.spans = new Spans(table.size, table::invokedAt, table::completedAt);
         return table;
     }
 
@@ -61,6 +70,9 @@ public final class CallTable {
         lastMutation = mutation
                 ? Math.max(lastMutation, Math.max(operation.invokedAt(), operation.completedAt()))
                 : lastMutation;
+        if (mutation && reply(size).serves()) {
+            lastServed.merge(node[size], invokedAt[size], Math::max);
+        }
         size++;
     }
 
@@ -75,6 +87,22 @@ public final class CallTable {
 
     public int size() {
         return size;
+    }
+
+    /** In their order: all calls that touch the time, both ends included, and a few beside them. */
+    public IntStream around(long from, long to) {
+        return IntStream.range(spans.from(from), spans.to(to));
+    }
+
+    /** All calls before this one were over before that moment. */
+    int from(long nanos) {
+        return spans.from(nanos);
+    }
+
+    /** Whether the node ever served a mutation that was asked for at that moment or later. */
+    boolean servedMutationSince(int number, long nanos) {
+        Long last = lastServed.get(number);
+        return last != null && last >= nanos;
     }
 
     public long invokedAt(int call) {
@@ -121,12 +149,12 @@ public final class CallTable {
     }
 
     public Replies count(IntPredicate calls) {
+        return count(IntStream.range(0, size).filter(calls));
+    }
+
+    public Replies count(IntStream calls) {
         long[] counts = new long[REPLIES.length];
-        for (int call = 0; call < size; call++) {
-            if (calls.test(call)) {
-                counts[reply[call]]++;
-            }
-        }
+        calls.forEach(call -> counts[reply[call]]++);
         return new Replies(
                 counts[Reply.OK.ordinal()],
                 counts[Reply.ANSWERED.ordinal()],

@@ -14,10 +14,12 @@ import java.util.List;
  * faults are charged with all that is lost.
  */
 public final class ChargedLosses {
-    private final Losses losses;
+    private final ByTime<Operation> allLost;
+    private final ByTime<Operation> told;
 
     public ChargedLosses(Losses losses) {
-        this.losses = losses;
+        this.allLost = ByTime.of(losses.lost(), Operation::completedAt);
+        this.told = ByTime.of(losses.told(), Operation::completedAt);
     }
 
     /** One for each fault, in their order. */
@@ -39,13 +41,7 @@ public final class ChargedLosses {
     }
 
     private Loss between(long after, long to) {
-        List<Operation> lost = among(losses.lost(), after, to);
-        return new Loss(lost.size(), among(losses.told(), after, to).size(), true, LostWrites.span(lost));
-    }
-
-    private static List<Operation> among(List<Operation> mutations, long after, long to) {
-        return mutations.stream()
-                .filter(mutation -> mutation.completedAt() > after && mutation.completedAt() <= to)
-                .toList();
+        List<Operation> lost = allLost.after(after, to).toList();
+        return new Loss(lost.size(), told.after(after, to).count(), true, LostWrites.span(lost));
     }
 }

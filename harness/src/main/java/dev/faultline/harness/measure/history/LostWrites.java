@@ -4,11 +4,14 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.store.FaultFigures.Loss;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,7 @@ public final class LostWrites {
     private static final Set<String> WRITES = Set.of("write", "cas");
 
     private final Map<@Nullable Object, Register> registers = new HashMap<>();
+    private final ByTime<Write> acknowledged;
     private final boolean linearizable;
     private final boolean ofRegisters;
 
@@ -35,6 +39,12 @@ public final class LostWrites {
             boolean keyed = operations.stream().allMatch(o -> o.argument() instanceof List<?> pair && pair.size() == 2);
             operations.forEach(o -> add(o, keyed, reads));
         }
+        List<Write> writes = new ArrayList<>();
+        for (Register register : registers.values()) {
+            NavigableMap<Long, Integer> newest = newest(register);
+            register.acknowledged.forEach(write -> writes.add(new Write(write, newest)));
+        }
+        this.acknowledged = ByTime.of(writes, write -> write.operation().completedAt());
     }
 
     /** One key. {@code settled}: by value, the rank by which its only writer had taken effect; none when several wrote it. */
@@ -46,6 +56,9 @@ public final class LostWrites {
     }
 
     private record Read(long askedAt, @Nullable Object value) {}
+
+    /** @param newest of its key */
+    private record Write(Operation operation, NavigableMap<Long, Integer> newest) {}
 
     private void add(Operation operation, boolean keyed, Set<String> reads) {
         Object key = keyed && operation.argument() instanceof List<?> pair ? pair.get(0) : null;
@@ -86,17 +99,12 @@ public final class LostWrites {
         }
         long told = 0;
         List<Operation> lost = new ArrayList<>();
-        for (Register register : registers.values()) {
-            int newest = newest(register, readFrom);
-            if (newest == NOT_READ) {
-                continue;
-            }
-            for (Operation write : register.acknowledged) {
-                if (write.completedAt() > after && write.completedAt() <= to) {
-                    told++;
-                    if (newest < write.invokedRank()) {
-                        lost.add(write);
-                    }
+        for (Write write : acknowledged.after(after, to).toList()) {
+            Map.Entry<Long, Integer> newest = write.newest().ceilingEntry(readFrom);
+            if (newest != null) {
+                told++;
+                if (newest.getValue() < write.operation().invokedRank()) {
+                    lost.add(write.operation());
                 }
             }
         }
@@ -104,19 +112,22 @@ public final class LostWrites {
         return known ? new Loss(lost.size(), told, linearizable, span(lost)) : null;
     }
 
-    private static final int NOT_READ = Integer.MIN_VALUE;
     private static final int FIRST_VALUE = -1;
 
-    /** The rank by which the newest value that any read found from then on was there; the greatest when one is unsure. */
-    private static int newest(Register register, long from) {
-        int newest = NOT_READ;
+    /**
+     * At the ceiling of a moment: the rank by which the newest value that any read found from then on was there; the greatest when one is
+     * unsure.
+     */
+    private static NavigableMap<Long, Integer> newest(Register register) {
+        NavigableMap<Long, Integer> newest = new TreeMap<>();
+        register.reads.sort(Comparator.comparingLong(Read::askedAt).reversed());
         for (Read read : register.reads) {
-            if (read.askedAt() >= from) {
-                int writers = register.writers.getOrDefault(read.value(), 0);
-                int there = writers == 0 && read.value() == null
-                        ? FIRST_VALUE
-                        : writers == 1 ? Objects.requireNonNull(register.settled.get(read.value())) : Integer.MAX_VALUE;
-                newest = Math.max(newest, there);
+            int writers = register.writers.getOrDefault(read.value(), 0);
+            int there = writers == 0 && read.value() == null
+                    ? FIRST_VALUE
+                    : writers == 1 ? Objects.requireNonNull(register.settled.get(read.value())) : Integer.MAX_VALUE;
+            if (newest.isEmpty() || there > newest.firstEntry().getValue()) {
+                newest.put(read.askedAt(), there);
             }
         }
         return newest;

@@ -30,17 +30,17 @@ public final class Steadiness {
 
     /** Since the start, as far as it was seen before {@code until}. */
     public Recovered since(long start, long until) {
-        long[] first = firstServed(start);
+        long[] first = firstServed(start, until);
         long moment = start;
         for (int node = 0; node < first.length; node++) {
             moment = asked[node] ? Math.max(moment, first[node]) : moment;
         }
         if (moment == CallTable.NEVER) {
-            return new Recovered(null, Math.max(0, Math.min(until, lastFailureOfSilent(first, start)) - start));
+            return new Recovered(null, Math.max(0, Math.min(until, lastFailureOfSilent(first, start, until)) - start));
         }
-        long[] served = served(start);
+        long[] served = served(start, until);
         boolean seen = true;
-        for (int call = 0;
+        for (int call = calls.from(Math.min(start, until));
                 call < calls.size() && calls.invokedAt(call) < Math.min(until, moment + STEADY_NANOS);
                 call++) {
             boolean fails = asked[calls.node(call)] && !calls.reply(call).serves();
@@ -56,9 +56,9 @@ public final class Steadiness {
     }
 
     /** Of the nodes that never served a mutation again, when one last refused one or left its client waiting. */
-    private long lastFailureOfSilent(long[] first, long start) {
+    private long lastFailureOfSilent(long[] first, long start, long until) {
         long last = start;
-        for (int call = 0; call < calls.size(); call++) {
+        for (int call = calls.from(start); call < calls.size() && last < until; call++) {
             int node = calls.node(call);
             if (asked[node]
                     && calls.mutates(call)
@@ -70,28 +70,22 @@ public final class Steadiness {
         return last;
     }
 
-    /** When what was asked for after the start was served, sorted. */
-    private long[] served(long start) {
-        long[] moments = new long[calls.size()];
-        int n = 0;
-        for (int call = 0; call < calls.size(); call++) {
-            if (counts(call, start)) {
-                moments[n++] = calls.completedAt(call);
-            }
-        }
-        Arrays.sort(moments, 0, n);
-        return Arrays.copyOf(moments, n);
+    /** When what was asked for after the start was served, sorted; all of it up to {@code until}. */
+    private long[] served(long start, long until) {
+        return calls.around(start, until)
+                .filter(call -> counts(call, start))
+                .mapToLong(calls::completedAt)
+                .sorted()
+                .toArray();
     }
 
-    /** By node, when it first served a mutation that was asked for after the start. */
-    private long[] firstServed(long start) {
+    /** By node, when it first served a mutation that was asked for after the start; {@code until} for any later moment. */
+    private long[] firstServed(long start, long until) {
         long[] first = new long[asked.length];
-        Arrays.fill(first, CallTable.NEVER);
-        for (int call = 0; call < calls.size(); call++) {
-            if (counts(call, start) && calls.mutates(call)) {
-                first[calls.node(call)] = Math.min(first[calls.node(call)], calls.completedAt(call));
-            }
-        }
+        Arrays.setAll(first, node -> calls.servedMutationSince(node, start) ? until : CallTable.NEVER);
+        calls.around(start, until)
+                .filter(call -> counts(call, start) && calls.mutates(call))
+                .forEach(call -> first[calls.node(call)] = Math.min(first[calls.node(call)], calls.completedAt(call)));
         return first;
     }
 

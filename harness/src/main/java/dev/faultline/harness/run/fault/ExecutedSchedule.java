@@ -15,11 +15,11 @@ import java.util.List;
 final class ExecutedSchedule {
     private static final long NANOS_IN_MILLI = 1_000_000;
 
-    private final RunFolder folder;
+    private final GrowingFile<Scheduled> file;
     private final List<Scheduled> faults = new ArrayList<>();
 
     ExecutedSchedule(RunFolder folder) {
-        this.folder = folder;
+        this.file = new GrowingFile<>(folder.schedule(), ScheduleFile::write);
         save();
     }
 
@@ -37,8 +37,13 @@ final class ExecutedSchedule {
         save();
     }
 
+    /** No more will come. */
+    void finish() {
+        file.finish();
+    }
+
     private void save() {
-        ScheduleFile.write(folder.schedule(), faults);
+        file.write(faults);
     }
 
     private static Duration millis(long nanos) {

@@ -42,7 +42,7 @@ public final class FaultProcess {
     private final IntUnaryOperator quorum;
     private final FaultPlan plan;
     private final Duration recoveryTime;
-    private final RunFolder folder;
+    private final GrowingFile<FaultWindow> file;
     private final long origin;
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
@@ -51,6 +51,7 @@ public final class FaultProcess {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private @Nullable Recovery recovery;
     private @Nullable FaultWindow open;
+    private boolean ending;
     private volatile String inForce = "";
 
     /** @param quorum of so many nodes, the smallest number that must go on serving */
@@ -66,7 +67,7 @@ public final class FaultProcess {
         this.quorum = quorum;
         this.plan = plan;
         this.recoveryTime = recoveryTime;
-        this.folder = folder;
+        this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
         this.origin = origin;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, origin);
@@ -86,6 +87,7 @@ public final class FaultProcess {
 
     /** Heals the fault in force, if any, and then whatever else there is. */
     void healAll() {
+        ending = true;
         perform("heal", null);
         LOG.info("the run was stopped early; still in force: {}", recoveryWatch.restore());
     }
@@ -116,6 +118,10 @@ public final class FaultProcess {
     private void keep() {
         try {
             save();
+            if (ending) {
+                file.finish();
+                executed.finish();
+            }
         } catch (RuntimeException e) {
             LOG.error("what is known of the faults could not be kept", e);
             failures.add(String.valueOf(e.getMessage()));
@@ -187,6 +193,7 @@ public final class FaultProcess {
         }
         recoveryWatch.reset();
         prove(window);
+        window.injection = null; // else a run of days keeps all that each has measured with
         // A look takes its time too, as long as an election: a schedule's next fault would be late.
         if (window.healEnd != null && !plan.patience().isZero()) {
             recoveryWatch.await(plan.patience());
@@ -231,6 +238,7 @@ public final class FaultProcess {
     }
 
     private String recover() {
+        ending = true;
         Long healedAt = windows.stream()
                 .map(window -> window.healEnd)
                 .filter(Objects::nonNull)
@@ -244,12 +252,16 @@ public final class FaultProcess {
 
     /** The file as it stands, so that a run cut short at any moment can be judged. */
     void save() {
-        Json.write(folder.faults(), record());
+        file.write(windows);
     }
 
     public FaultsRecord record() {
+        return record(windows);
+    }
+
+    private FaultsRecord record(List<FaultWindow> some) {
         return new FaultsRecord(
-                windows.stream().map(window -> window.record(origin)).toList(),
+                some.stream().map(window -> window.record(origin)).toList(),
                 recovery,
                 Stream.concat(failures.stream(), watch.incidents().stream()).toList());
     }

@@ -1,0 +1,55 @@
+package dev.faultline.harness.measure.history;
+
+import dev.faultline.harness.store.FaultsRecord.Window;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** What happened in a run, to be found by its time: a run of days has thousands of faults, and each looks at its own seconds only. */
+public final class ByTime<T> {
+    private final List<T> all;
+    private final ToLongFunction<T> begin;
+    private final ToLongFunction<T> end;
+    private final Spans spans;
+
+    private ByTime(List<T> any, ToLongFunction<T> begin, ToLongFunction<T> end) {
+        List<T> sorted = any.stream().sorted(Comparator.comparingLong(begin)).toList();
+        this.all = sorted;
+        this.begin = begin;
+        this.end = end;
+        this.spans =
+                new Spans(sorted.size(), i -> begin.applyAsLong(sorted.get(i)), i -> end.applyAsLong(sorted.get(i)));
+    }
+
+    /** Of what happens at a moment. */
+    public static <T> ByTime<T> of(List<T> all, ToLongFunction<T> moment) {
+        return new ByTime<>(all, moment, moment);
+    }
+
+    /** Of what lasts. */
+    public static <T> ByTime<T> of(List<T> all, ToLongFunction<T> begin, ToLongFunction<T> end) {
+        return new ByTime<>(all, begin, end);
+    }
+
+    /** Each from its first command to the end of its heal, or for ever. */
+    public static ByTime<Window> ofFaults(List<Window> faults) {
+        return of(faults, Window::injectStart, fault -> fault.healEnd() == null ? CallTable.NEVER : fault.healEnd());
+    }
+
+    /** Those that touch the time, both ends included, in the order in which they began. */
+    public Stream<T> during(long from, long to) {
+        int first = spans.from(from);
+        return all.subList(first, Math.max(first, spans.to(to))).stream()
+                .filter(one -> begin.applyAsLong(one) <= to && end.applyAsLong(one) >= from);
+    }
+
+    public Stream<T> at(long nanos) {
+        return during(nanos, nanos);
+    }
+
+    /** Those later than {@code after}, up to and including {@code to}. */
+    Stream<T> after(long after, long to) {
+        return after >= to ? Stream.empty() : during(after + 1, to);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.faultline.harness.run.fault;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A JSON file whose first list grows, and in which nothing ahead of that list's last entry changes. It is whole whenever the harness is
+ * killed, and to bring it up to date costs no more after thousands of entries than after a few.
+ *
+ * <p>A long one has two copies that take turns. The spare one gets what it lacks written over its end and is then renamed to be the file; a
+ * hard link keeps the one that it replaces as the next spare.
+ */
+final class GrowingFile<T> {
+    /** Up to so many entries it is written anew. */
+    private static final int FEW = 16;
+
+    private static final JsonFactory JSON = new JsonFactory();
+
+    /** The number of a copy's last entry, and the byte at which that begins. */
+    private record Last(int entry, long position) {}
+
+    private final Path file;
+    private final Path spare;
+    private final Path scrap;
+    private final BiConsumer<Path, List<T>> writer;
+    private @Nullable Last ofFile;
+    private @Nullable Last ofSpare;
+
+    /** @param writer writes a file that has these entries, whole or not at all */
+    GrowingFile(Path file, BiConsumer<Path, List<T>> writer) {
+        this.file = file;
+        this.spare = file.resolveSibling("." + file.getFileName() + ".spare");
+        this.scrap = file.resolveSibling("." + file.getFileName() + ".scrap");
+        this.writer = writer;
+    }
+
+    void write(List<T> entries) {
+        if (entries.size() <= FEW) {
+            writer.accept(file, entries);
+            return;
+        }
+        try {
+            Last had = Files.exists(spare) ? ofSpare : null;
+            ofSpare = null; // should this fail halfway, nothing is known of it
+            swap(completeSpare(had, entries));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Leaves nothing but the file. */
+    void finish() {
+        try {
+            Files.deleteIfExists(spare);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + spare + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Last completeSpare(@Nullable Last had, List<T> entries) throws IOException {
+        writer.accept(scrap, entries.subList(had == null ? 0 : had.entry(), entries.size()));
+        byte[] text = Files.readAllBytes(scrap);
+        Files.delete(scrap);
+        List<Integer> starts = starts(text);
+        int from = had == null ? 0 : starts.get(0);
+        long position = had == null ? 0 : had.position();
+        try (RandomAccessFile out = new RandomAccessFile(spare.toFile(), "rw")) {
+            out.seek(position);
+            out.write(text, from, text.length - from);
+            out.setLength(out.getFilePointer());
+        }
+        return new Last(entries.size() - 1, position + starts.get(starts.size() - 1) - from);
+    }
+
+    private void swap(Last newest) throws IOException {
+        Last replaced = ofFile;
+        boolean kept = linked();
+        Files.move(spare, file, StandardCopyOption.ATOMIC_MOVE);
+        ofFile = newest;
+        if (kept) {
+            Files.move(scrap, spare, StandardCopyOption.ATOMIC_MOVE);
+            ofSpare = replaced;
+        }
+    }
+
+    /** Where the file system has no hard links there is no spare, and all is written each time. */
+    private boolean linked() {
+        try {
+            Files.createLink(scrap, file);
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    /** Where each entry begins. */
+    private static List<Integer> starts(byte[] text) throws IOException {
+        List<Integer> starts = new ArrayList<>();
+        try (JsonParser parser = JSON.createParser(text)) {
+            JsonToken token = parser.nextToken();
+            while (token != null && token != JsonToken.START_ARRAY) {
+                token = parser.nextToken();
+            }
+            while (parser.nextToken() == JsonToken.START_OBJECT) {
+                starts.add((int) parser.currentTokenLocation().getByteOffset());
+                parser.skipChildren();
+            }
+        }
+        return starts;
+    }
+}
