@@ -72,10 +72,19 @@ public interface Workload<S extends Service> {
     }
 
     /**
-     * One harmless call, made before the run's clock starts, so that loading the driver counts as nobody's latency. Ahead of a fast run it
-     * is made many times.
+     * One harmless call, made before the run's clock starts, so that loading the driver counts as nobody's latency.
      */
     default void warmUp(S service) throws Exception {}
+
+    /**
+     * Calls of every kind that the run will make, on data that none of its operations sees. They are made many times ahead of a fast run on
+     * real time, so that the driver is compiled for all of them. The {@linkplain #warmUp harmless call} unless said otherwise.
+     *
+     * @param client from 0: several do this at the same time
+     */
+    default void exercise(S service, Options options, int client) throws Exception {
+        warmUp(service);
+    }
 
     /** How many clients work together; a run's number of clients is a multiple of it. */
     default int group(int nodes) {

@@ -1,5 +1,6 @@
 package dev.faultline.harness.time;
 
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -15,7 +16,15 @@ public final class ProcessorTime {
         return THREADS.isCurrentThreadCpuTimeSupported() ? Math.max(0, THREADS.getCurrentThreadCpuTime()) : 0;
     }
 
-    /** The same of the whole process, compiler and collector included, in steps of some milliseconds. */
+    /** For how long the JVM has been compiling, waits for a processor included; 0 always where it does not tell. */
+    public static long compilingNanos() {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        return compiler != null && compiler.isCompilationTimeMonitoringSupported()
+                ? compiler.getTotalCompilationTime() * 1_000_000
+                : 0;
+    }
+
+    /** What the whole process has had, compiler and collector included, in steps of some milliseconds. */
     public static long ofAllThreadsNanos() {
         return ProcessHandle.current()
                 .info()

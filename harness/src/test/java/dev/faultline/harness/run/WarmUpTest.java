@@ -10,11 +10,13 @@ import dev.faultline.harness.run.connection.Connections;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
+    private static final int REFUSED = -1;
+    private static final long SECOND = 1_000_000_000;
+
     private final StagedCluster cluster = new StagedCluster(1);
 
     private final Clock clock = new Clock() {
@@ -36,8 +38,8 @@ class WarmUpTest {
         }
     };
 
-    /** How many calls are made of a driver of which each takes so long. */
-    private long calls(Duration each, boolean givenUp) {
+    /** What is told, and after how many seconds, of a driver whose calls take so long and which is compiled for so long. */
+    private String warmed(int callMillis, long compilingSeconds, int limitSeconds, boolean givenUp) {
         Connections driver = new Connections() {
             @Override
             public void prepare(Node node, Clock clock, BooleanSupplier stopped) {
@@ -46,8 +48,11 @@ class WarmUpTest {
 
             @Override
             public void warmUp(Node node, BooleanSupplier again) {
+                if (callMillis == REFUSED) {
+                    throw new IllegalStateException("refused");
+                }
                 do {
-                    clock.pause(each.toNanos());
+                    clock.pause(callMillis * 1_000_000L);
                 } while (again.getAsBoolean());
             }
 
@@ -56,16 +61,31 @@ class WarmUpTest {
                 throw new AssertionError("operations that no history has");
             }
         };
-        AtomicLong calls = new AtomicLong();
-        new WarmUp(driver, clock, () -> givenUp).driver(cluster.nodes().get(0), calls, clock.nanos() + 10_000_000_000L);
-        return calls.get();
+        long began = clock.nanos();
+        String told = new WarmUp(driver, clock, () -> givenUp)
+                .driver(
+                        new Workload.Shape(1, 1, 500, Duration.ofSeconds(limitSeconds)),
+                        cluster,
+                        () -> Math.min(clock.nanos() - began, compilingSeconds * SECOND));
+        return (clock.nanos() - began) / SECOND + " s" + told;
     }
 
     @Test
     void a_driver_is_called_until_it_is_compiled_or_the_time_is_up_or_the_run_is_given_up() {
-        assertThat(calls(Duration.ofNanos(1), false)).isEqualTo(50_000);
-        assertThat(calls(Duration.ofSeconds(1), false)).isEqualTo(10);
-        assertThat(calls(Duration.ofNanos(1), true)).isOne();
+        assertThat(warmed(1, 20, 600, false)).isEqualTo("24 s and the driver");
+        assertThat(warmed(1, 20, 10, false)).isEqualTo("8 s, and the driver in part");
+        assertThat(warmed(1, 600, 600, false)).isEqualTo("60 s, and the driver in part");
+        assertThat(warmed(1, 20, 600, true)).isEqualTo("0 s");
+    }
+
+    @Test
+    void a_compiler_that_has_seen_few_calls_is_not_done() {
+        assertThat(warmed(2, 0, 600, false)).isEqualTo("20 s and the driver");
+    }
+
+    @Test
+    void a_system_that_refuses_is_left_alone() {
+        assertThat(warmed(REFUSED, 20, 600, false)).isEqualTo("0 s");
     }
 
     @Test

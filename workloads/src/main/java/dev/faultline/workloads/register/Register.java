@@ -103,6 +103,17 @@ public final class Register implements Workload<Registers> {
     }
 
     @Override
+    public void exercise(Registers registers, Options options, int client) throws Exception {
+        String key = "warm-up-" + client;
+        warmUp(registers);
+        registers.write(key, 0);
+        registers.read(key);
+        if (withCas(options)) {
+            registers.compareAndSet(key, client % 2, 1000); // that of every other client does not match
+        }
+    }
+
+    @Override
     public int group(int nodes) {
         return 2 * nodes;
     }

@@ -14,6 +14,7 @@ import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,6 +108,21 @@ class RegisterTest {
                 .extracting(Operation::function)
                 .containsOnly("read", "write");
         assertThat(WORKLOAD.functions(options)).containsExactlyInAnyOrder("read", "write");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
+    void a_driver_is_exercised_by_the_calls_of_the_run_on_other_keys(String cas) throws Exception {
+        List<String> calls = new ArrayList<>();
+        Registers registers = (Registers) Proxy.newProxyInstance(
+                RegisterTest.class.getClassLoader(), new Class<?>[] {Registers.class}, (proxy, method, arguments) -> {
+                    assertThat((String) arguments[0]).startsWith("warm-up");
+                    calls.add(method.getName());
+                    return method.getReturnType() == boolean.class ? Boolean.TRUE : null;
+                });
+        WORKLOAD.exercise(registers, Options.resolve(WORKLOAD.options(), Map.of("cas", cas)), 0);
+        assertThat(calls).contains("read", "write");
+        assertThat(calls.contains("compareAndSet")).isEqualTo(cas.equals("yes"));
     }
 
     @Test

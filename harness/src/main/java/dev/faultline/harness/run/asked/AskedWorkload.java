@@ -97,6 +97,11 @@ public final class AskedWorkload<S extends Service> implements Workload<S> {
     }
 
     @Override
+    public void exercise(S service, Options options, int client) throws Exception {
+        workload.exercise(service, options, client);
+    }
+
+    @Override
     public int group(int nodes) {
         return workload.group(nodes);
     }

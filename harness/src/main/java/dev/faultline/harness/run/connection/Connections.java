@@ -29,6 +29,11 @@ public interface Connections {
      */
     void warmUp(Node node, BooleanSupplier again) throws Exception;
 
+    /** The same by calls of all kinds, as one of several clients. */
+    default void exercise(Node node, int client, BooleanSupplier again) throws Exception {
+        warmUp(node, again);
+    }
+
     /**
      * A client of that node.
      *

@@ -60,6 +60,15 @@ record Served<S extends Service>(Workload<S> workload, SystemUnderTest system, O
     }
 
     @Override
+    public void exercise(Node node, int client, BooleanSupplier again) throws Exception {
+        try (S service = workload.open(system, node, levels.ofClient(client), PATIENCE)) {
+            do {
+                workload.exercise(service, options, client);
+            } while (again.getAsBoolean());
+        }
+    }
+
+    @Override
     public ClientProcess open(Node node, int thread, Duration timeout) throws Exception {
         S service = workload.open(system, node, levels.ofClient(thread), timeout);
         return new ClientProcess() {
