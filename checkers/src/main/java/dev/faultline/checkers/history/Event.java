@@ -1,5 +1,6 @@
 package dev.faultline.checkers.history;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,12 @@ public record Event(
     }
 
     private static Object normalMap(Map<?, ?> map) {
+        if (map.size() == 1) { // as that of most events is: its node
+            Map.Entry<?, ?> only = map.entrySet().iterator().next();
+            if (only.getKey() instanceof Keyword key && only.getValue() instanceof String text) {
+                return Collections.singletonMap(key, text);
+            }
+        }
         Object normal = Edn.normal(map);
         return normal == null ? Map.of() : normal;
     }

@@ -15,9 +15,16 @@ final class Attempt {
 
     private final Invocation invocation;
     private final Consumer<Completion> done;
+    private final boolean rushed;
     private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
 
     Attempt(Invocation invocation, Consumer<Completion> done) {
+        this(invocation, done, false);
+    }
+
+    /** @param rushed whether it is one of a {@link Rush} */
+    Attempt(Invocation invocation, Consumer<Completion> done, boolean rushed) {
+        this.rushed = rushed;
         this.invocation = invocation;
         this.done = done;
     }
@@ -39,6 +46,10 @@ final class Attempt {
     /** Whether this call, and not an earlier one, settles it after it was sent. Who is told so has to {@link #deliver}. */
     boolean settleSent() {
         return state.compareAndSet(State.SENT, State.SETTLED);
+    }
+
+    boolean isRushed() {
+        return rushed;
     }
 
     boolean isSettled() {

@@ -6,8 +6,6 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +21,7 @@ final class ProcessThread {
     private final int thread;
     private final ClientProcess.Factory factory;
     private final Scheduler scheduler;
-    private final BlockingQueue<Attempt> attempts = new LinkedBlockingQueue<>();
+    private final Mailbox attempts = new Mailbox();
     private final Thread carrier;
 
     /** Of the caller's thread alone. */
@@ -51,7 +49,7 @@ final class ProcessThread {
 
     void perform(Attempt attempt) {
         latest = attempt;
-        attempts.add(attempt);
+        attempts.put(attempt);
     }
 
     /** Takes no more invocations, and is woken if it waits in one; but left in peace while it ends by itself. */
@@ -70,8 +68,11 @@ final class ProcessThread {
 
     private void run() {
         try {
+            boolean rushed = false;
             while (!ended) {
-                attempt(attempts.take());
+                Attempt attempt = attempts.take(rushed);
+                rushed = attempt.isRushed();
+                attempt(attempt);
             }
         } catch (InterruptedException e) {
             // Asked to end.

@@ -25,6 +25,7 @@ public final class ThreadedClients implements Clients {
     private final Scheduler scheduler;
     private final Map<Integer, ProcessThread> threads = new HashMap<>();
     private final Map<ProcessThread, Deadline> deadlines = new HashMap<>();
+    private final Rush rush = new Rush();
     private boolean watching;
 
     /** When a thread's latest attempt is given up. */
@@ -51,9 +52,10 @@ public final class ThreadedClients implements Clients {
     @Override
     public void invoke(Invocation invocation, Consumer<Completion> done) {
         ProcessThread carrier = carrier(invocation);
-        Attempt attempt = new Attempt(invocation, done);
+        long now = scheduler.nanos();
+        Attempt attempt = new Attempt(invocation, done, rush.includes(now));
         carrier.perform(attempt);
-        long end = scheduler.nanos() + timeout.toNanos() + grace.toNanos();
+        long end = now + timeout.toNanos() + grace.toNanos();
         deadlines.put(carrier, new Deadline(end, attempt));
         if (!watching) {
             watching = true;

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +37,14 @@ final class Branches {
     /**
      * Asks them in turn, from number {@code first} on and around, until one has an operation.
      *
+     * @param hasFreeThread whether there is one in what each of them sees
      * @param contexts what each of them sees
      * @param ready the generator that goes on with these branches after an operation
      * @param pending the same while there is none
      */
     Next next(
             int first,
+            IntPredicate hasFreeThread,
             IntFunction<Context> contexts,
             Function<Branches, Generator> ready,
             Function<Branches, Generator> pending) {
@@ -54,12 +57,17 @@ final class Branches {
             if (generator == null) {
                 continue;
             }
-            Next next = generator.next(contexts.apply(i));
+            if (generator instanceof Occupied && !hasFreeThread.test(i)) {
+                done = false;
+                continue;
+            }
+            Context context = contexts.apply(i);
+            Next next = generator.next(context);
             if (next instanceof Ready found) {
                 asked.generators[i] = found.rest();
                 return new Ready(found.operation(), found.thread(), ready.apply(asked));
             } else if (next instanceof Pending waiting) {
-                asked.generators[i] = waiting.waiting();
+                asked.generators[i] = Occupied.after(waiting, context);
                 askAgain = Math.min(askAgain, waiting.askAgainNanos());
                 done = false;
             } else {
@@ -108,6 +116,9 @@ final class Branches {
     }
 
     private Branches with(int index, Generator generator) {
+        if (generators[index] == generator) {
+            return this;
+        }
         Branches changed = new Branches(generators.clone());
         changed.generators[index] = generator;
         return changed;

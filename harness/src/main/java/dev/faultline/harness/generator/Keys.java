@@ -80,7 +80,11 @@ record Keys<K>(
     /** What ends late, after the group has gone on to another key, is of no interest to that key. */
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
-        if (current == null || !concerns(source.key(index), invocation.value())) {
+        if (current == null) {
+            return this;
+        }
+        K key = source.key(index);
+        if (!concerns(key, invocation.value())) {
             return this;
         }
         Invocation bareInvocation = new Invocation(
@@ -88,8 +92,9 @@ record Keys<K>(
                 invocation.thread(),
                 invocation.process(),
                 invocation.function(),
-                bare(invocation.value()));
-        Completion bareCompletion = new Completion(completion.outcome(), bare(completion.value()), completion.error());
+                bare(key, invocation.value()));
+        Completion bareCompletion =
+                new Completion(completion.outcome(), bare(key, completion.value()), completion.error());
         return new Keys<>(
                 source, stride, index, current.completed(context.branch(index), bareInvocation, bareCompletion));
     }
@@ -98,8 +103,8 @@ record Keys<K>(
         return value instanceof List<?> tuple && tuple.size() == 2 && Objects.equals(tuple.get(0), key);
     }
 
-    private @Nullable Object bare(@Nullable Object value) {
-        return concerns(source.key(index), value) && value instanceof List<?> tuple ? tuple.get(1) : value;
+    private static @Nullable Object bare(@Nullable Object key, @Nullable Object value) {
+        return concerns(key, value) && value instanceof List<?> tuple ? tuple.get(1) : value;
     }
 
     private static List<@Nullable Object> tuple(@Nullable Object key, @Nullable Object value) {

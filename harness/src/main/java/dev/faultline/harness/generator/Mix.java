@@ -13,7 +13,7 @@ record Mix(List<Part> parts, long count) implements Generator {
     /** A part and its dice, which stay its own when another part is gone. */
     record Part(int branch, int weight, Generator generator) {
         Part goingOn(Generator as) {
-            return as == generator ? this : new Part(branch, weight, as);
+            return new Part(branch, weight, as);
         }
     }
 
@@ -65,18 +65,22 @@ record Mix(List<Part> parts, long count) implements Generator {
     }
 
     private static List<Part> with(List<Part> parts, int index, Generator generator) {
+        if (parts.get(index).generator() == generator) {
+            return parts;
+        }
         List<Part> copy = new ArrayList<>(parts);
         copy.set(index, parts.get(index).goingOn(generator));
-        return List.copyOf(copy);
+        return copy;
     }
 
     /** Every part hears of it: a compare-and-set wants to know what a read beside it has seen. */
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
-        List<Part> told = new ArrayList<>(parts.size());
-        for (Part part : parts) {
-            told.add(part.goingOn(part.generator().completed(context.branch(part.branch()), invocation, completion)));
+        List<Part> told = parts;
+        for (int i = 0; i < parts.size(); i++) {
+            Part part = parts.get(i);
+            told = with(told, i, part.generator().completed(context.branch(part.branch()), invocation, completion));
         }
-        return new Mix(List.copyOf(told), count);
+        return new Mix(told, count);
     }
 }

@@ -60,6 +60,7 @@ record Split(List<Threads> groups, Branches branches, long count) implements Gen
         }
         return branches.next(
                 context.dice(count).below(groups.size()),
+                group -> context.free().meets(groups.get(group)),
                 group -> context(context, group),
                 rest -> new Split(groups, rest, count + 1),
                 waiting -> new Split(groups, waiting, count));

@@ -98,11 +98,33 @@ public final class Threads {
 
     /** The members that {@code other} has as well. */
     public Threads and(Threads other) {
+        if (containsAll(other)) {
+            return other;
+        }
         long[] both = new long[Math.min(words.length, other.words.length)];
         for (int i = 0; i < both.length; i++) {
             both[i] = words[i] & other.words[i];
         }
         return trimmed(both);
+    }
+
+    /** Whether they have a member in common. */
+    boolean meets(Threads other) {
+        for (int i = Math.min(words.length, other.words.length) - 1; i >= 0; i--) {
+            if ((words[i] & other.words[i]) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean containsAll(Threads other) {
+        for (int i = 0; i < other.words.length; i++) {
+            if (i == words.length || (other.words[i] & ~words[i]) != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Threads trimmed(long[] words) {

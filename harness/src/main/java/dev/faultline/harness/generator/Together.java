@@ -13,6 +13,7 @@ record Together(Branches branches, long count) implements Generator {
         }
         return branches.next(
                 context.dice(count).below(branches.size()),
+                any -> !context.free().isEmpty(),
                 context::branch,
                 rest -> new Together(rest, count + 1),
                 waiting -> new Together(waiting, count));

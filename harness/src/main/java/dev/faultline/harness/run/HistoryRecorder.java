@@ -12,6 +12,7 @@ import dev.faultline.harness.run.connection.ClientLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,9 @@ final class HistoryRecorder implements Recorder, AutoCloseable {
     HistoryRecorder(Path file, List<String> nodes, boolean flushes, Levels levels) {
         this.flushes = flushes;
         this.levels = levels;
-        this.nodes =
-                nodes.stream().map(node -> Map.of(Keyword.of("node"), node)).toList();
+        this.nodes = nodes.stream()
+                .map(node -> Collections.singletonMap(Keyword.of("node"), node))
+                .toList();
         try {
             this.writer = HistoryWriter.buffered(file);
         } catch (IOException e) {
@@ -67,12 +69,12 @@ final class HistoryRecorder implements Recorder, AutoCloseable {
             append(invocation, EventType.INFO, nanos, completion.value(), completion.error());
         } else {
             counts[completion.outcome().ordinal()]++;
-            append(
-                    invocation,
-                    EventType.valueOf(completion.outcome().name()),
-                    nanos,
-                    completion.value(),
-                    completion.error());
+            EventType type = switch (completion.outcome()) {
+                case OK -> EventType.OK;
+                case FAIL -> EventType.FAIL;
+                case INFO -> EventType.INFO;
+            };
+            append(invocation, type, nanos, completion.value(), completion.error());
         }
     }
 

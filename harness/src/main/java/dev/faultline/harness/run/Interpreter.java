@@ -13,8 +13,11 @@ import dev.faultline.harness.time.Scheduler;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -33,10 +36,13 @@ public final class Interpreter {
     private final Invoker clients;
     private final Invoker faults;
     private final Recorder recorder;
-    private final SortedMap<Integer, Invocation> open = new TreeMap<>();
+    private final Map<Integer, Invocation> open = new HashMap<>();
 
     /** Recorded, and not yet with their clients. */
     private final ArrayDeque<Invocation> unsent = new ArrayDeque<>();
+
+    /** The moments that the scheduler has been told, each once: the end of a run is named whenever all clients are busy. */
+    private final Set<Long> alarms = new HashSet<>();
 
     private Context context;
     private Generator generator = Generators.then();
@@ -98,7 +104,9 @@ public final class Interpreter {
         asking = true;
         try {
             askUntilItWaits();
-            recorder.flush();
+            if (unsent.isEmpty()) { // else it is written with what is about to be sent
+                recorder.flush();
+            }
         } finally {
             asking = false;
         }
@@ -162,12 +170,15 @@ public final class Interpreter {
                     + " ns, which is not after " + context.now());
         } else if (askAgain < wakeNanos) {
             wakeNanos = askAgain;
-            scheduler.at(askAgain, () -> wake(askAgain));
+            if (alarms.add(askAgain)) {
+                scheduler.at(askAgain, () -> wake(askAgain));
+            }
         }
     }
 
     /** An earlier moment may have been named since this one was: then that one counts, and names the next. */
     private void wake(long nanos) {
+        alarms.remove(nanos);
         if (nanos == wakeNanos) {
             wakeNanos = NO_WAKE;
             ask();
@@ -198,7 +209,7 @@ public final class Interpreter {
             return;
         }
         abandoned = true;
-        List<Invocation> left = List.copyOf(open.values());
+        List<Invocation> left = List.copyOf(new TreeMap<>(open).values());
         open.clear();
         for (Invocation invocation : left) {
             settle(invocation, Completion.info(invocation.value(), "still open when the run was stopped"));

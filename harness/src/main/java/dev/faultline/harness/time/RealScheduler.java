@@ -24,6 +24,9 @@ public final class RealScheduler implements Scheduler {
 
     private long order;
 
+    /** When it last took in what was brought. What was due by then runs without another look at the clock and at the others' queue. */
+    private long lookedNanos = Long.MIN_VALUE;
+
     /** Time starts now. */
     public RealScheduler(Clock clock) {
         this.clock = clock;
@@ -67,6 +70,10 @@ public final class RealScheduler implements Scheduler {
 
     private Task next() throws InterruptedException {
         while (!Thread.interrupted()) {
+            if (!tasks.isEmpty() && tasks.first().moment <= lookedNanos) {
+                return tasks.remove();
+            }
+            lookedNanos = nanos();
             for (Brought one = brought.poll(); one != null; one = brought.poll()) {
                 tasks.add(new Task(one.nanos, order++, one.action));
             }

@@ -27,9 +27,12 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.run.Log.Event;
+import dev.faultline.harness.time.Scheduler;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.harness.time.VirtualScheduler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +72,25 @@ class InterpreterTest {
             case 1 -> Completion.fail(i.value(), "refused");
             default -> Completion.ok(i.value());
         });
+    }
+
+    @Test
+    void the_end_of_a_run_is_scheduled_once_however_often_all_clients_are_busy() throws InterruptedException {
+        VirtualScheduler time = new VirtualScheduler();
+        List<Object> moments = new ArrayList<>();
+        Scheduler watched = (Scheduler) Proxy.newProxyInstance(
+                Scheduler.class.getClassLoader(), new Class<?>[] {Scheduler.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("at")) {
+                        moments.add(arguments[0]);
+                    }
+                    return method.invoke(time, arguments);
+                });
+        Invoker client = (invocation, done) -> time.at(time.nanos() + 1, () -> done.accept(Completion.ok(null)));
+        new Interpreter(watched, new Seed(1), 1, client, client, new Log())
+                .run(onClients(repeat(Operation.of("read")))
+                        .delay(Duration.ofNanos(10))
+                        .timeLimit(Duration.ofNanos(995)));
+        assertThat(moments).hasSize(100).containsOnlyOnce(995L);
     }
 
     @Test
