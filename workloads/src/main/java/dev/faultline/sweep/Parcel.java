@@ -28,10 +28,10 @@ record Parcel(SweepExecutor.Kept kept, List<Asked> tests, Map<String, byte[]> fi
     record Asked(List<String> words, String command) implements Serializable {}
 
     /** An outcome on its way back, with the run's folder packed; empty when that was not worth keeping. */
-    record Answer(byte[] outcome, byte[] folder) implements Serializable {
-        static Answer of(Outcome outcome, byte[] folder) {
+    record Answer(byte[] outcome, byte[] folder, double processorSeconds) implements Serializable {
+        static Answer of(Outcome outcome, byte[] folder, double processorSeconds) {
             try {
-                return new Answer(JSON.writeValueAsBytes(outcome), folder);
+                return new Answer(JSON.writeValueAsBytes(outcome), folder, processorSeconds);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -4,6 +4,7 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.ProcessorTime;
 import dev.faultline.machines.Packed;
 import dev.faultline.sim.SimulationProvider;
 import java.io.IOException;
@@ -44,10 +45,11 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
     }
 
     private Parcel.Answer run(Test test, Parcel parcel, Scratch scratch) {
+        long before = ProcessorTime.nanos();
         RunFolder folder = scratch.folder("run");
         Outcome outcome = TestRun.of(test, new SimulationProvider(), folder, clock);
         byte[] left = parcel.kept().test(outcome) ? PackedFolder.of(folder.path()) : new byte[0];
-        return Parcel.Answer.of(outcome, left);
+        return Parcel.Answer.of(outcome, left, (ProcessorTime.nanos() - before) / 1e9);
     }
 
     /** The words with the file that came along. */

@@ -21,13 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs many tests on other machines. What is worth keeping comes back and lies among the results as if it had been run here.
- *
- * <p>Machines get several tests at a time, as many as they make in a second or two, so that the way there is a small part of it.
  */
 public final class SweepElsewhere implements SweepExecutor {
-    private static final double SECONDS_PER_PARCEL = 1.5;
-    private static final int TESTS_MAX = 250;
-
     /** Parcels for each core: while one is worked on, the next is on its way. */
     private static final int PARCELS_PER_CORE = 2;
 
@@ -38,13 +33,12 @@ public final class SweepElsewhere implements SweepExecutor {
     private final Path results;
     private final Kept kept;
     private final KeptRuns keptRuns = new KeptRuns(new SimulationProvider(), Clock.system());
-    private final BlockingQueue<Test> waiting = new ArrayBlockingQueue<>(TESTS_MAX);
+    private final BlockingQueue<Test> waiting = new ArrayBlockingQueue<>(ParcelSize.TESTS_MAX);
     private final List<Outcome> outcomes = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final Phaser lanes = new Phaser(1);
+    private final ParcelSize size = new ParcelSize();
     private int opened;
-    private long measured;
-    private double secondsPerTest = SECONDS_PER_PARCEL;
     private volatile boolean allAsked;
     private volatile boolean stopped;
 
@@ -125,23 +119,13 @@ public final class SweepElsewhere implements SweepExecutor {
 
     private Outcome arrived(Test test, Parcel.Answer answer, Scratch scratch, int lane) {
         Outcome outcome = answer.read();
-        measured(outcome.seconds());
+        size.measured(outcome.seconds(), answer.processorSeconds());
         if (answer.folder().length == 0) {
             return outcome;
         }
         RunFolder folder = scratch.folder("lane-" + lane);
         PackedFolder.unpack(answer.folder(), folder.path());
         return keptRuns.keep(test, outcome, folder, scratch);
-    }
-
-    /** The first runs of a JVM are slow: the last ones count most. */
-    private synchronized void measured(double seconds) {
-        measured++;
-        secondsPerTest += (seconds - secondsPerTest) / Math.min(20, measured + 1);
-    }
-
-    private synchronized int testsPerParcel() {
-        return (int) Math.max(1, Math.min(TESTS_MAX, SECONDS_PER_PARCEL / Math.max(secondsPerTest, 1e-6)));
     }
 
     /** What waits, up to a parcel; empty when nothing more will come. */
@@ -152,7 +136,7 @@ public final class SweepElsewhere implements SweepExecutor {
             Test first = waiting.poll(MILLIS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS);
             if (first != null) {
                 next.add(first);
-                waiting.drainTo(next, testsPerParcel() - 1);
+                waiting.drainTo(next, size.tests() - 1);
             } else if (last) {
                 break;
             }

@@ -16,6 +16,13 @@ import java.util.regex.Pattern;
 record Submission(Path home, String master, Map<String, String> settings, WorkFolder work) {
     private static final Pattern LOCAL_CLUSTER = Pattern.compile("local-cluster\\[\\d+,\\d+,(\\d+)]");
 
+    /**
+     * Every executor compiles all of Faultline for itself, which is most of what a cluster costs. With less inlined that takes a fraction of
+     * the time.
+     */
+    private static final String EXECUTOR = "-XX:+IgnoreUnrecognizedVMOptions"
+            + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6";
+
     /** What Spark opens of the JDK for itself where it has its start scripts. */
     private static final List<String> OPENED = List.of(
             "java.lang",
@@ -114,7 +121,9 @@ record Submission(Path home, String master, Map<String, String> settings, WorkFo
             effective.put("spark.executor.memory", cluster.group(1) + "m");
             effective.put(
                     "spark.executor.defaultJavaOptions",
-                    "-XX:+UseParallelGC -XX:-UsePerfData \"-Djava.io.tmpdir=" + work.path() + "\"");
+                    EXECUTOR + " -XX:+UseParallelGC -XX:-UsePerfData \"-Djava.io.tmpdir=" + work.path() + "\"");
+        } else if (!hasScripts()) { // an installed Spark has the defaults of who installed it
+            effective.put("spark.executor.defaultJavaOptions", EXECUTOR);
         }
         if (isHere()) {
             effective.put("spark.driver.host", "127.0.0.1");

@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +47,19 @@ class SparkClusterTest {
             }
             return file;
         }
+    }
+
+    /** Tells the options of its JVM. */
+    static final class Asked implements Function<byte[], byte[]> {
+        @Override
+        public byte[] apply(byte[] nothing) {
+            return Packed.of(String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        }
+    }
+
+    @Test
+    void an_executor_compiles_sparingly() throws Exception {
+        assertThat((String) Packed.read(machines.perform(Asked.class, new byte[0]))).contains("-XX:FreqInlineSize=50");
     }
 
     @Test
