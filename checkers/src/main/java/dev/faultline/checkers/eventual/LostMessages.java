@@ -33,7 +33,7 @@ final class LostMessages {
 
     private final int[] ended;
 
-    /** By send or transaction of unknown outcome: the one of its messages that somebody was shown first. */
+    /** By send or transaction: the one of its messages that somebody was shown first. */
     private final Map<Integer, Message> firstShown = new HashMap<>();
 
     /** Acknowledged sends of which it is known whether they were kept, and those that were not. */
@@ -82,7 +82,7 @@ final class LostMessages {
     void find(Collection<PartitionLog> logs) {
         logs.stream()
                 .flatMap(log -> log.messages().stream())
-                .filter(message -> message.sentBy != PartitionLog.NOBODY && !message.acknowledged)
+                .filter(message -> message.sentBy != PartitionLog.NOBODY)
                 .forEach(message ->
                         firstShown.merge(message.sentBy, message, (a, b) -> a.shownRank <= b.shownRank ? a : b));
         for (PartitionLog log : logs) {
@@ -103,7 +103,8 @@ final class LostMessages {
         Operation read = operations.get(log.readBy);
         Operation send = operations.get(message.sentBy);
         Message shown = firstShown.getOrDefault(message.sentBy, message);
-        if ((message.acknowledged ? send.completedRank() : shown.shownRank) > read.invokedRank()) {
+        boolean acknowledgedBefore = message.acknowledged && send.completedRank() < read.invokedRank();
+        if (!acknowledgedBefore && shown.shownRank > read.invokedRank()) {
             return false;
         }
         told.set(message.sentBy, message.acknowledged);
@@ -113,7 +114,7 @@ final class LostMessages {
         lost.set(message.sentBy, message.acknowledged);
         breaches.add(
                 LogAnomaly.LOST_WRITE,
-                () -> message.acknowledged
+                () -> acknowledgedBefore
                         ? LogBreach.gone(log, message, send, read)
                         : LogBreach.undone(log, message, send, shown, operations.get(shown.shownBy), read));
         return true;

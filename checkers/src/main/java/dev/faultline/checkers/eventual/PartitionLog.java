@@ -3,7 +3,7 @@ package dev.faultline.checkers.eventual;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class PartitionLog {
     /** The read of the whole log that began last. */
     int readBy = NOBODY;
 
-    private final Map<@Nullable Object, Message> messages = new HashMap<>();
+    private final Map<@Nullable Object, Message> messages = new LinkedHashMap<>();
     private final Long2ObjectOpenHashMap<Place> places = new Long2ObjectOpenHashMap<>();
 
     /** All offsets, ascending; known once all has been read. */

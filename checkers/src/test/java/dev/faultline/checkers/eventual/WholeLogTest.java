@@ -3,10 +3,21 @@ package dev.faultline.checkers.eventual;
 import static dev.faultline.checkers.eventual.LogCheckerTest.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.Valid;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +72,57 @@ class WholeLogTest {
                 .containsEntry("poll-skip", 1)
                 .containsEntry("lost-write", 0)
                 .containsEntry("polled more than once", 1L);
+    }
+
+    @Test
+    void the_first_message_that_was_lost_is_the_one_that_is_told() {
+        History history = after("0 send [x 15] -> [x [1 15]]; 0 send [x 16] -> [x [2 16]]; 2 read [x] -> {x [[0 :a]]}");
+        assertThat(((Invalid) CHECKER.check(history)).witness().summary()).contains("message 15 is lost");
+    }
+
+    /** Processes 0 to 4 send their numbers, 5 and 6 read any of those, all overlapping; one call in four crashes. */
+    @Test
+    void agrees_with_a_replay_of_thousands_of_small_histories() {
+        for (int seed = 0; seed < 2_000; seed++) {
+            Random random = new Random(seed);
+            List<Integer> turns =
+                    new ArrayList<>(IntStream.range(0, 14).mapToObj(i -> i / 2).toList());
+            Collections.shuffle(turns, random);
+            List<Event> events = new ArrayList<>();
+            Set<Long> known = new HashSet<>();
+            Map<Integer, Set<Long>> due = new HashMap<>();
+            TreeMap<Integer, Integer> missingByBeginning = new TreeMap<>(Map.of(-1, 0));
+            for (int process : turns) {
+                long own = process;
+                String function = process < 5 ? "send" : "read";
+                Object asked = process < 5 ? List.of(0L, own) : List.of(0L);
+                Set<Long> missing = due.putIfAbsent(process, new HashSet<>(known));
+                if (missing == null) {
+                    events.add(Event.invoke(process, function, asked));
+                } else if (random.nextInt(4) == 0) {
+                    events.add(Event.info(process, function, asked));
+                } else if (process < 5) {
+                    events.add(Event.ok(process, function, List.of(0L, List.of(own, own))));
+                    known.add(own);
+                } else {
+                    List<Long> read = IntStream.range(0, 5)
+                            .filter(i -> due.containsKey(i) && random.nextBoolean())
+                            .asLongStream()
+                            .boxed()
+                            .toList();
+                    events.add(Event.ok(
+                            process,
+                            function,
+                            Map.of(0L, read.stream().map(i -> List.of(i, i)).toList())));
+                    known.addAll(read);
+                    missing.removeAll(read);
+                    missingByBeginning.put(turns.indexOf(process), missing.size());
+                }
+            }
+            assertThat(CHECKER.find(History.of(events)).details())
+                    .as("%s", events)
+                    .containsEntry("lost-write", missingByBeginning.lastEntry().getValue());
+        }
     }
 
     @Test
