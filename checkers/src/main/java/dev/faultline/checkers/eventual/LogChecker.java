@@ -9,6 +9,7 @@ import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,23 +33,30 @@ import java.util.TreeSet;
  */
 public final class LogChecker implements Checker, TellsLosses {
     private final Set<LogAnomaly> allowed;
-    private final boolean subscribersStay;
+    private final Set<Demand> demands;
+
+    /** What holds of some clients only; told by the methods of these names. */
+    private enum Demand {
+        SUBSCRIBERS_STAY,
+        KEEPS_UNTIL_TOLD,
+        READ_IN_THE_END
+    }
 
     /** A check for all anomalies; consumers that subscribed may skip and go back between polls, as partitions move among them. */
     public LogChecker() {
-        this(Set.of(), false);
+        this(Set.of(), Set.of());
     }
 
-    private LogChecker(Set<LogAnomaly> allowed, boolean subscribersStay) {
+    private LogChecker(Set<LogAnomaly> allowed, Set<Demand> demands) {
         this.allowed = allowed;
-        this.subscribersStay = subscribersStay;
+        this.demands = demands;
     }
 
     /** The same where the system does not promise that there are none of these: they are only counted. */
     public LogChecker allowing(LogAnomaly... anomalies) {
         Set<LogAnomaly> more = new TreeSet<>(allowed);
         more.addAll(Arrays.asList(anomalies));
-        return new LogChecker(more, subscribersStay);
+        return new LogChecker(more, demands);
     }
 
     /**
@@ -56,7 +64,23 @@ public final class LogChecker implements Checker, TellsLosses {
      * recorded: the event that ended a call has {@code :rebalance-log [{:keys [key ...]} ...]}.
      */
     public LogChecker subscribersStay() {
-        return new LogChecker(allowed, true);
+        return with(Demand.SUBSCRIBERS_STAY);
+    }
+
+    /** The same where a group goes on behind a message only once it stands in the history: a poll that crashed took nothing along. */
+    public LogChecker keepsUntilTold() {
+        return with(Demand.KEEPS_UNTIL_TOLD);
+    }
+
+    /** The same, but UNKNOWN unless the last operation is a read that succeeded, and a group, if there is one, left nothing unseen. */
+    public LogChecker readInTheEnd() {
+        return with(Demand.READ_IN_THE_END);
+    }
+
+    private LogChecker with(Demand demand) {
+        Set<Demand> more = new TreeSet<>(demands);
+        more.add(demand);
+        return new LogChecker(allowed, more);
     }
 
     @Override
@@ -105,8 +129,11 @@ public final class LogChecker implements Checker, TellsLosses {
         }
         LogBreaches breaches = new LogBreaches();
         Logs logs = Logs.of(operations, breaches);
-        Consumers consumers = Consumers.follow(history, logs, breaches, subscribersStay);
-        LostMessages lost = new LostMessages(history, consumers.abandoned(), breaches);
+        Consumers consumers = Consumers.follow(history, logs, breaches, demands.contains(Demand.SUBSCRIBERS_STAY));
+        LostMessages lost = new LostMessages(
+                history,
+                demands.contains(Demand.KEEPS_UNTIL_TOLD) ? new IntArrayList() : consumers.abandoned(),
+                breaches);
         lost.find(logs.all());
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("keys", logs.all().size());
@@ -119,16 +146,36 @@ public final class LogChecker implements Checker, TellsLosses {
             details.put(anomaly.word(), breaches.count(anomaly));
         }
         details.put("skips and steps back under subscribe", consumers.excused());
-        return new Judged(new Finding(name(), verdict(breaches, polled), details), lost.losses());
+        return new Judged(
+                new Finding(name(), verdict(breaches, doubt(operations, polled, lost.unseen())), details),
+                lost.losses());
     }
 
-    private Verdict verdict(LogBreaches breaches, long polled) {
+    private Optional<String> doubt(List<Operation> operations, long polled, int unseen) {
+        if (polled == 0) {
+            return Optional.of("no poll returned a message");
+        }
+        if (!demands.contains(Demand.READ_IN_THE_END)) {
+            return Optional.empty();
+        }
+        Operation last = operations.get(operations.size() - 1);
+        if (!last.function().equals("read") || !last.isOk()) {
+            return Optional.of("the logs were not read in the end");
+        }
+        return unseen > 0
+                        && operations.stream().anyMatch(call -> call.function().equals("subscribe"))
+                ? Optional.of(
+                        "the group did not come to the end of the logs (acknowledged and never polled: " + unseen + ")")
+                : Optional.empty();
+    }
+
+    private Verdict verdict(LogBreaches breaches, Optional<String> doubt) {
         List<LogAnomaly> found = Arrays.stream(LogAnomaly.values())
                 .filter(anomaly -> breaches.count(anomaly) > 0 && !allowed.contains(anomaly))
                 .toList();
         if (!found.isEmpty()) {
             return Verdict.invalid(new LogWitness(breaches, found));
         }
-        return polled == 0 ? Verdict.unknown("no poll returned a message") : Verdict.valid();
+        return doubt.isPresent() ? Verdict.unknown(doubt.get()) : Verdict.valid();
     }
 }

@@ -125,6 +125,21 @@ class WholeLogTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3 poll -> {x [[1 :b] [2 :c]]}, '', valid",
+        "3 poll -> info; 4 poll -> {x [[2 :c]]}, '', invalid",
+        "3 poll -> {x [[1 :b]]}, '', unknown",
+        "3 poll -> {x [[1 :b] [2 :c]]}, ; 2 read [x] -> fail, unknown"
+    })
+    void more_is_asked_of_clients_that_commit_late_and_read_in_the_end(String polls, String last, String verdict) {
+        History history = after("0 send [x :b] -> [x [1 :b]]; 0 send [x :c] -> [x [2 :c]]; 3 subscribe [x] -> [x]; "
+                + polls + "; 2 read [x] -> {x [[0 :a] [1 :b] [2 :c]]}" + last);
+        assertThat(CHECKER.check(history)).isInstanceOf(Valid.class);
+        assertThat(CHECKER.keepsUntilTold().readInTheEnd().check(history).word())
+                .isEqualTo(verdict);
+    }
+
     @Test
     void losses_are_told_by_their_sends_once_the_log_was_read() {
         String sent = "0 send [x :b] -> [x [1 :b]]";

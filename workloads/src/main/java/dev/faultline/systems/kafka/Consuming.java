@@ -35,6 +35,7 @@ final class Consuming implements AutoCloseable {
     /** Where it goes on in each partition, with the leader's epoch, by which the driver notices a log that was cut short. */
     private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
 
+    private final List<Entry> gathered = new ArrayList<>();
     private boolean polledSinceCommit;
 
     Consuming(String topic, Map<String, Object> settings, Duration timeout) {
@@ -83,11 +84,10 @@ final class Consuming implements AutoCloseable {
         return entries;
     }
 
-    /** All from where it is up to these ends, of the partitions that it is assigned. */
+    /** All from where it is up to these ends, of the partitions that it is assigned. A call that fails keeps what it got for the next. */
     List<Entry> pollUpTo(Map<TopicPartition, Long> ends) throws DefiniteFailure {
-        List<Entry> entries = new ArrayList<>();
-        boolean reached = Await.until(Clock.system(), timeout, Duration.ZERO, () -> {
-            entries.addAll(fetch());
+        boolean reached = Await.until(Clock.system(), timeout.dividedBy(2), Duration.ZERO, () -> {
+            gathered.addAll(fetch());
             return consumer.assignment().stream()
                     .allMatch(
                             partition -> consumer.position(partition) >= ends.getOrDefault(partition, Long.MAX_VALUE));
@@ -95,7 +95,7 @@ final class Consuming implements AutoCloseable {
         if (!reached) {
             throw new DefiniteFailure("the ends were not reached: " + ends);
         }
-        return entries;
+        return List.copyOf(gathered);
     }
 
     boolean hasCommitted(Map<TopicPartition, Long> ends) throws DefiniteFailure {

@@ -3,6 +3,7 @@ package dev.faultline.systems.kafka;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.MessageLogs;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.protocol.Message;
@@ -15,6 +16,9 @@ final class KafkaLogs implements MessageLogs {
     private final ClientSettings settings;
     private final Producing producer;
     private @Nullable Consuming consumer;
+
+    /** Of reads that have not come to the end, by their keys: long logs take several attempts. */
+    private final Map<List<Integer>, Consuming> readers = new HashMap<>();
 
     KafkaLogs(ClientSettings settings) {
         this.settings = settings;
@@ -64,10 +68,15 @@ final class KafkaLogs implements MessageLogs {
 
     @Override
     public List<Entry> read(List<Integer> keys) throws DefiniteFailure {
-        try (Consuming reader = new Consuming(TOPIC, settings.consumer(), settings.timeout())) {
-            reader.assign(keys);
-            return reader.pollUpTo(
+        Consuming reader =
+                readers.computeIfAbsent(keys, any -> new Consuming(TOPIC, settings.consumer(), settings.timeout()));
+        reader.assign(keys);
+        try {
+            List<Entry> all = reader.pollUpTo(
                     Questions.toBroker(settings.node(), settings.timeout()).ends(TOPIC));
+            readers.remove(keys);
+            reader.close();
+            return all;
         } catch (IOException e) {
             throw new DefiniteFailure("where the logs end is not known: " + e.getMessage(), e);
         }
@@ -76,6 +85,7 @@ final class KafkaLogs implements MessageLogs {
     @Override
     public void close() {
         try (producer) {
+            readers.values().forEach(Consuming::close);
             if (consumer != null) {
                 consumer.close();
             }

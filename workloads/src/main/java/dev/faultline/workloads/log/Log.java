@@ -1,6 +1,8 @@
 package dev.faultline.workloads.log;
 
 import static dev.faultline.harness.generator.Generators.delay;
+import static dev.faultline.harness.generator.Generators.eachThread;
+import static dev.faultline.harness.generator.Generators.phases;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.reserve;
 import static dev.faultline.harness.generator.Generators.then;
@@ -49,6 +51,11 @@ public final class Log implements Workload<MessageLogs> {
 
     /** Long enough for transactions to time out that crashed clients have left open. */
     private static final Duration TO_READ = Duration.ofSeconds(60);
+
+    /** For a group to be rid of members that crashed, and to poll what is left. */
+    private static final Duration TO_CATCH_UP = Duration.ofSeconds(15);
+
+    private static final Duration PACE = Duration.ofMillis(200);
 
     @Override
     public List<Option> options() {
@@ -113,9 +120,18 @@ public final class Log implements Workload<MessageLogs> {
     /** Transactions take a second read: of one of unknown outcome that the first has seen a part of, the second must have all. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator read = untilOk(delay(Duration.ofSeconds(1), repeat(new Operation("read", keys(shape))))
-                .timeLimit(TO_READ));
-        return reserve(1, isTransactional(options) ? then(read, read) : read, then());
+        Generator read =
+                untilOk(delay(PACE, repeat(new Operation("read", keys(shape)))).timeLimit(TO_READ));
+        Generator reads = reserve(1, isTransactional(options) ? then(read, read) : read, then());
+        if (options.get(CONSUMERS.name()).equals("assign")) {
+            return reads;
+        }
+        Generator polls = repeat(
+                turn -> turn.lastOk().isEmpty() ? new Operation("subscribe", keys(shape)) : Operation.of("poll"));
+        return phases(
+                reserve(shape.clients() / 2, then(), eachThread(delay(PACE, polls)))
+                        .timeLimit(TO_CATCH_UP),
+                reads);
     }
 
     private static List<Long> keys(Shape shape) {
@@ -153,6 +169,6 @@ public final class Log implements Workload<MessageLogs> {
 
     @Override
     public Checker checker(Options options) {
-        return new LogChecker();
+        return new LogChecker().keepsUntilTold().readInTheEnd();
     }
 }

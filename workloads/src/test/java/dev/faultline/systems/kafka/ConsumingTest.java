@@ -46,9 +46,14 @@ class ConsumingTest {
     }
 
     @Test
-    void a_part_of_a_log_is_never_taken_for_the_whole() throws Exception {
+    void a_part_of_a_log_is_never_taken_for_the_whole_and_is_kept_for_the_next_attempt() throws Exception {
         oneMessageComes();
         assertThatThrownBy(() -> consumer.pollUpTo(Map.of(FIRST, 2L))).isInstanceOf(DefiniteFailure.class);
+        consumer.assign(List.of(0));
+        driver.addRecord(new ConsumerRecord<>("log", 0, 1, null, 8L));
+        assertThat(consumer.pollUpTo(Map.of(FIRST, 2L)))
+                .extracting(Entry::value)
+                .containsExactly(7L, 8L);
     }
 
     @Test
