@@ -70,14 +70,20 @@ record Broker(Node node, Duration patience) {
         return answer.equals("ok") ? Optional.empty() : Optional.of(node + " " + answer);
     }
 
-    /** The value of an expression, or why there is none. */
+    /**
+     * The value of an expression, or why there is none. A broker that is still starting is asked nothing: a look at its queues is one at its
+     * feature flags, and whoever looks at those while they are loaded can keep it from ever starting (rabbitmq-server, pull request 8112).
+     */
     private String ask(String expression) {
-        String script = "printf '%s.\\n' \"$1\" | /usr/lib/erlang/bin/erl_call -R -e -c " + Server.COOKIE
-                + " -address 127.0.0.1:" + RabbitMq.PEER_PORT;
+        String script =
+                "printf 'ready = rabbit_boot_state:get(), %s.\\n' \"$1\" | /usr/lib/erlang/bin/erl_call -R -e -c "
+                        + Server.COOKIE + " -address 127.0.0.1:" + RabbitMq.PEER_PORT;
         String said = node.shell()
                 .exec(patience, List.of("sh", "-c", script, "sh", expression))
                 .out()
                 .strip();
-        return said.startsWith("{ok, ") ? said.replaceAll("^\\{ok, '?|'?}$", "") : ("does not answer " + said).strip();
+        return said.startsWith("{ok, ")
+                ? said.replaceAll("^\\{ok, '?|'?}$", "")
+                : ("does not answer " + said.lines().findFirst().orElse("")).strip();
     }
 }

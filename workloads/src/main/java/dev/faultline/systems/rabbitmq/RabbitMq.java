@@ -32,6 +32,7 @@ public final class RabbitMq
     private static final String TYPE = "queue-type";
     private static final String SYNC = "ha-sync-mode";
     private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration TO_TELL = Duration.ofSeconds(3);
     private static final Duration TO_CREATE = Duration.ofSeconds(20);
 
     @Override
@@ -120,7 +121,7 @@ public final class RabbitMq
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, GLANCE).leader());
+        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, TO_TELL).leader());
         return cluster.nodes().stream()
                 .filter(node -> named.stream().filter(Server.name(node)::equals).count() >= quorum(named.size()))
                 .findFirst();
@@ -128,7 +129,7 @@ public final class RabbitMq
 
     @Override
     public Duration leaderApart() {
-        return Duration.ofSeconds(1);
+        return Duration.ofSeconds(2);
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Server {
         String settings = """
                 [{rabbit, [
                   {loopback_users, []},
+                  {log, [{categories, [{connection, [{level, error}]}]}]},
                   {cluster_partition_handling, pause_minority},
                   {cluster_nodes, {[%s], disc}},
                   {cluster_formation, [{internal_lock_retries, 50}, {discovery_retry_limit, 1}]}]}].
@@ -39,17 +40,19 @@ final class Server {
         node.shell().upload(settings.getBytes(UTF_8), SETTINGS, 0644);
     }
 
-    /** Without Debian's wrapper, which changes the user and keeps the output. */
+    /** Without Debian's wrapper, which changes the user and keeps the output. A daemon is awaited by its first word, so that is not env. */
     static List<String> command(Node node) {
         return List.of(
-                "env",
+                "sh",
+                "-c",
+                "exec env \"$@\" sh /usr/lib/rabbitmq/bin/rabbitmq-server",
+                "sh",
                 "LANG=C.UTF-8",
                 "RABBITMQ_NODENAME=" + name(node),
                 "RABBITMQ_MNESIA_BASE=" + DATA,
                 "RABBITMQ_LOGS=-",
                 "RABBITMQ_PLUGINS_DIR=/opt/rabbitmq/plugins",
                 "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="
-                        + String.join(" ", FRUGAL, WATCHFUL, "-pa /opt/rabbitmq/modules -setcookie", COOKIE),
-                "/usr/lib/rabbitmq/bin/rabbitmq-server");
+                        + String.join(" ", FRUGAL, WATCHFUL, "-pa /opt/rabbitmq/modules -setcookie", COOKIE));
     }
 }
