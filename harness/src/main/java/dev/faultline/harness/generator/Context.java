@@ -26,12 +26,14 @@ public final class Context {
     /** By thread + 1. Never changed, only replaced. */
     private final long[] processes;
 
-    private final Seed seed;
+    /** The value of a {@link Seed}: an operation takes some thirty contexts, and this saves as many objects. */
+    private final long seed;
+
     private final Memory memory;
     private final RunLog log;
 
     private Context(
-            long now, Threads all, Threads free, int clients, long[] processes, Seed seed, Memory memory, RunLog log) {
+            long now, Threads all, Threads free, int clients, long[] processes, long seed, Memory memory, RunLog log) {
         this.now = now;
         this.all = all;
         this.free = free;
@@ -56,7 +58,7 @@ public final class Context {
         for (int i = 0; i <= clients; i++) {
             processes[i] = i - 1L;
         }
-        return new Context(0, all, all, clients, processes, seed, Memory.EMPTY, new RunLog());
+        return new Context(0, all, all, clients, processes, seed.value(), Memory.EMPTY, new RunLog());
     }
 
     /** Nanoseconds on the run's clock. */
@@ -81,12 +83,13 @@ public final class Context {
 
     /** The dice for emission number {@code count} of the generator asked: the same ones whenever it asks for them again. */
     public Dice dice(long count) {
-        return seed.fork(-1 - count).dice();
+        return new Seed(seed).fork(-1 - count).dice();
     }
 
     /** For the part number {@code index} (0 or more) of a generator that draws or has several parts: the same with other dice. */
     public Context branch(long index) {
-        return new Context(now, all, free, clients, processes, seed.fork(index), memory, log);
+        return new Context(
+                now, all, free, clients, processes, new Seed(seed).fork(index).value(), memory, log);
     }
 
     /** The same for a generator that may use only {@code threads}. */
@@ -133,7 +136,7 @@ public final class Context {
 
     /** A line for the run's log, from this place and only once, however often it is asked. */
     void sayOnce(String line) {
-        log.sayOnce(seed, now, line);
+        log.sayOnce(new Seed(seed), now, line);
     }
 
     Memory memory() {

@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  */
 final class Memory {
-    static final Memory EMPTY = new Memory(0, new Operation[0]);
+    static final Memory EMPTY = new Memory(0, new Operation[0][]);
+
+    /** So many threads share a row, and a success copies only its own. */
+    private static final int ROW = 16;
 
     private final long operations;
 
-    /** By thread + 1. A thread's entry is dropped when its process ends. */
-    private final @Nullable Operation[] lastOk;
+    /** By thread + 1, in rows. A thread's entry is dropped when its process ends. */
+    private final @Nullable Operation[] @Nullable [] lastOk;
 
-    private Memory(long operations, @Nullable Operation[] lastOk) {
+    private Memory(long operations, @Nullable Operation[] @Nullable [] lastOk) {
         this.operations = operations;
         this.lastOk = lastOk;
     }
@@ -29,7 +32,12 @@ final class Memory {
 
     @Nullable
     Operation lastOk(int thread) {
-        return thread + 1 < lastOk.length ? lastOk[thread + 1] : null;
+        @Nullable Operation[] row = row(thread);
+        return row == null ? null : row[(thread + 1) % ROW];
+    }
+
+    private @Nullable Operation @Nullable [] row(int thread) {
+        return (thread + 1) / ROW < lastOk.length ? lastOk[(thread + 1) / ROW] : null;
     }
 
     Memory invoked() {
@@ -45,8 +53,12 @@ final class Memory {
     }
 
     private Memory with(int thread, @Nullable Operation operation) {
-        @Nullable Operation[] copy = Arrays.copyOf(lastOk, Math.max(lastOk.length, thread + 2));
-        copy[thread + 1] = operation;
+        @Nullable Operation[] before = row(thread);
+        @Nullable Operation[] row = before == null ? new Operation[ROW] : before.clone();
+        row[(thread + 1) % ROW] = operation;
+        @Nullable
+        Operation[] @Nullable [] copy = Arrays.copyOf(lastOk, Math.max(lastOk.length, (thread + 1) / ROW + 1));
+        copy[(thread + 1) / ROW] = row;
         return new Memory(operations, copy);
     }
 }

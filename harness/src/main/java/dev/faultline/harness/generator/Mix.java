@@ -81,6 +81,6 @@ record Mix(List<Part> parts, long count) implements Generator {
             Part part = parts.get(i);
             told = with(told, i, part.generator().completed(context.branch(part.branch()), invocation, completion));
         }
-        return new Mix(told, count);
+        return told == parts ? this : new Mix(told, count);
     }
 }

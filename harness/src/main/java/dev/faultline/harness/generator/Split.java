@@ -76,7 +76,7 @@ record Split(List<Threads> groups, Branches branches, long count) implements Gen
         for (int group = 0; group < groups.size(); group++) {
             if (groups.get(group).contains(invocation.thread())) {
                 Branches told = branches.completed(group, context(context, group), invocation, completion);
-                return new Split(groups, told, count);
+                return told == branches ? this : new Split(groups, told, count);
             }
         }
         return this;
