@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class ThreadedClients implements Clients {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadedClients.class);
     private static final Duration CLOSING = Duration.ofSeconds(3);
+    private static final int ROUND_MIN = 64;
 
     private final ClientProcess.Factory factory;
     private final Duration timeout;
@@ -26,6 +27,7 @@ public final class ThreadedClients implements Clients {
     private final Map<Integer, ProcessThread> threads = new HashMap<>();
     private final Map<ProcessThread, Deadline> deadlines = new HashMap<>();
     private final Rush rush = new Rush();
+    private int sinceGivingWay;
     private boolean watching;
 
     /** When a thread's latest attempt is given up. */
@@ -55,12 +57,25 @@ public final class ThreadedClients implements Clients {
         long now = scheduler.nanos();
         Attempt attempt = new Attempt(invocation, done, rush.includes(now));
         carrier.perform(attempt);
+        if (attempt.isRushed() && ++sinceGivingWay >= Math.max(ROUND_MIN, threads.size())) {
+            sinceGivingWay = 0;
+            scheduler.execute(ThreadedClients::giveWay);
+        }
         long end = now + timeout.toNanos() + grace.toNanos();
         deadlines.put(carrier, new Deadline(end, attempt));
         if (!watching) {
             watching = true;
             scheduler.at(end, this::giveUpOverdue);
         }
+    }
+
+    /**
+     * Once in each round of a rush. Clients that have yielded on the scheduler's processor would else wait until its time there is up, and get
+     * as little as a fifth of the operations that the others get.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // no outcome hangs on it
+    private static void giveWay() {
+        Thread.yield();
     }
 
     /** One timer serves all: every operation has the same time, so that none that begins later is due earlier. */
