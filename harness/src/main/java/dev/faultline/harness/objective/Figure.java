@@ -47,7 +47,8 @@ public enum Figure {
             "of ok operations asked while a fault was in force",
             RunFigures::p99InsideFaults),
     P99_OUTSIDE_FAULTS(
-            "p99-outside-faults", Unit.DURATION, "of those asked while none was", RunFigures::p99OutsideFaults);
+            "p99-outside-faults", Unit.DURATION, "of those asked while none was", RunFigures::p99OutsideFaults),
+    AGREEMENT("agreement", Unit.DURATION, "per partition: from its heal until copies agree", RunFigures::agreement);
 
     private final String word;
     private final Unit unit;

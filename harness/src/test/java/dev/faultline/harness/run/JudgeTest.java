@@ -317,9 +317,8 @@ class JudgeTest {
     void culprits_without_a_fault_are_told_with_the_fault_that_was_healed_before_them() throws IOException {
         store(healthy().write(0, 2700, 2710, "d", 2), faults(proved()));
         assertThat(judge(new NoTwos()).story())
-                .contains(
-                        "no fault was in force at 1 of these 2, the first at 2.700 s after F1 (cut n3 | n1 n2) had been"
-                                + " healed at 2.000 s");
+                .contains("no fault was in force at 1 of these 2, at 2.700 s, after F1 (cut n3 | n1 n2) had been"
+                        + " healed at 2.000 s");
     }
 
     @Test

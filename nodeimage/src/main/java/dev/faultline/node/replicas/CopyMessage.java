@@ -31,7 +31,7 @@ sealed interface CopyMessage extends Message {
 
         @Override
         public String toString() {
-            return "ask n" + owner + " for " + key;
+            return "ask for the copy of " + key + " that is held for n" + owner;
         }
     }
 
@@ -61,7 +61,7 @@ sealed interface CopyMessage extends Message {
 
         @Override
         public String toString() {
-            return "give n" + owner + " " + copies;
+            return "hold for n" + owner + ": " + copies;
         }
     }
 
@@ -89,7 +89,7 @@ sealed interface CopyMessage extends Message {
 
         @Override
         public String toString() {
-            return "n" + owner + " " + (!done ? "cannot" : copy == null ? "done" : "has " + copy);
+            return "for n" + owner + ": " + (!done ? "cannot" : copy == null ? "done" : "has " + copy);
         }
     }
 

@@ -29,10 +29,10 @@ class KilledClusterIT {
 
     /** Few changes to a snapshot, so that some are taken, and installed on a node that was down. */
     @ParameterizedTest
-    @CsvSource({"single-leader, snapshot-entries=200, 50", "leaderless, snapshot-changes=200, 10"})
-    void no_acknowledged_write_is_lost_when_nodes_are_killed_in_the_middle_of_writes(
-            String program, String option, int usualKills) throws Exception {
-        int kills = Integer.getInteger("faultline.kills", usualKills);
+    @CsvSource({"single-leader, snapshot-entries=200", "leaderless, snapshot-changes=200"})
+    void no_acknowledged_write_is_lost_when_nodes_are_killed_in_the_middle_of_writes(String program, String option)
+            throws Exception {
+        int kills = Integer.getInteger("faultline.kills", 50);
         SplittableRandom random = new SplittableRandom(1);
         Collection<Long> acknowledged = new ConcurrentLinkedQueue<>();
         AtomicBoolean ended = new AtomicBoolean();

@@ -2,6 +2,7 @@ package dev.faultline.systems.leaderless;
 
 import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.junit.ChaosTest;
@@ -37,6 +38,9 @@ class MixedLevelsTest {
                 .allSatisfy(side -> assertThat(served(side, "ONE")).isPositive());
         assertThat(cut.copies()).isNotNull();
         assertThat(cut.copies().nanos()).isPositive();
+        assertThat(run).meets("agreement<10s");
+        assertThatThrownBy(() -> assertThat(run).meets("agreement<1ms"))
+                .hasMessageContaining("agreement<1ms broken: F1");
     }
 
     private static long served(PartitionFigures.Side side, String level) {

@@ -117,6 +117,16 @@ public final class RunFigures {
                         : Measured.of(seconds * 1e9, "it took " + Unit.DURATION.print(seconds * 1e9));
     }
 
+    public Measured agreement() {
+        return each(fault -> Measured.all(metrics.partitions().stream()
+                        .filter(cut -> cut.fault().equals(fault.fault()))
+                        .map(cut -> cut.copies() == null
+                                ? Measured.gap("nodes did not tell when their copies agreed after " + name(fault))
+                                : recovered(fault, cut.copies()))
+                        .toList()))
+                .or("no partition made sides");
+    }
+
     /** A sum: what is certainly lost under some faults may be too much already, whatever is not known of the others. */
     public Measured lostWrites() {
         if (metrics.recovery().isEmpty()) {

@@ -163,7 +163,7 @@ public final class RecoveryBlock {
                 "p",
                 "Times count from when the fault stood, and are looked for until the next fault or the end of the"
                         + " load. Nodes that should serve: those that the fault left in a connected majority; where it"
-                        + " left none, all nodes, and first success and RTO count from its heal.",
+                        + " left none, or fewer than all keys need, all nodes, and first success and RTO count from its heal.",
                 "class",
                 "q small");
         html.open("details").leaf("summary", "What these columns mean").open("div");

@@ -76,8 +76,9 @@ final class CitedStory {
                 + windows.stream()
                         .filter(window -> healed(window) <= first)
                         .reduce((earlier, later) -> later)
-                        .map(window -> ", the first at " + Story.seconds(first) + " s after " + window.name() + " ("
-                                + window.summary() + ") had been healed at " + Story.seconds(healed(window)) + " s")
+                        .map(window -> (free.size() == 1 ? ", at " : ", the first at ") + Story.seconds(first)
+                                + " s, after " + window.name() + " (" + window.summary() + ") had been healed at "
+                                + Story.seconds(healed(window)) + " s")
                         .orElse(""));
     }
 
