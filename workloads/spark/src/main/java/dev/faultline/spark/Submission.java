@@ -20,8 +20,8 @@ record Submission(Path home, String master, Map<String, String> settings, WorkFo
      * Every executor compiles all of Faultline for itself, which is most of what a cluster costs. With less inlined that takes a fraction of
      * the time.
      */
-    private static final String EXECUTOR = "-XX:+IgnoreUnrecognizedVMOptions"
-            + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6";
+    private static final String EXECUTOR =
+            "-XX:+IgnoreUnrecognizedVMOptions" + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6";
 
     /** What Spark opens of the JDK for itself where it has its start scripts. */
     private static final List<String> OPENED = List.of(

@@ -1,6 +1,5 @@
 package dev.faultline.cli;
 
-import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.faultline.machines.Machines;
 import dev.faultline.machines.Packed;
 import dev.faultline.spark.SparkSource;
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,13 +53,15 @@ class SparkClusterTest {
     static final class Asked implements Function<byte[], byte[]> {
         @Override
         public byte[] apply(byte[] nothing) {
-            return Packed.of(String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
+            return Packed.of(
+                    String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
         }
     }
 
     @Test
     void an_executor_compiles_sparingly() throws Exception {
-        assertThat((String) Packed.read(machines.perform(Asked.class, new byte[0]))).contains("-XX:FreqInlineSize=50");
+        assertThat((String) Packed.read(machines.perform(Asked.class, new byte[0])))
+                .contains("-XX:FreqInlineSize=50");
     }
 
     @Test
