@@ -21,7 +21,7 @@ record Submission(Path home, String master, Map<String, String> settings, WorkFo
      * the time.
      */
     private static final String EXECUTOR =
-            "-XX:+IgnoreUnrecognizedVMOptions" + " -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6";
+            "-XX:+IgnoreUnrecognizedVMOptions -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6";
 
     /** What Spark opens of the JDK for itself where it has its start scripts. */
     private static final List<String> OPENED = List.of(
