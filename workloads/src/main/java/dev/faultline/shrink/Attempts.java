@@ -14,6 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +61,14 @@ final class Attempts implements AutoCloseable {
     /** Whether it was stopped or the time is up: that nothing fails then says nothing. */
     boolean over() {
         return stopped || clock.nanos() >= end;
+    }
+
+    /** Whether it was seen to pass without each one of its faults and operations. */
+    boolean isMinimal(Candidate candidate) {
+        return Stream.concat(
+                        IntStream.range(0, candidate.faults().size()).mapToObj(i -> candidate.withoutFault(i, i + 1)),
+                        IntStream.range(0, candidate.operations()).mapToObj(i -> candidate.without(i, i + 1)))
+                .noneMatch(less -> known.getOrDefault(less, true));
     }
 
     /** How many runs there were. */

@@ -47,7 +47,7 @@ public final class Shrink {
     /**
      * The smallest run.
      *
-     * @param minimal whether nothing more can be left out; unknown, and so false, when it was stopped or the time was up
+     * @param minimal whether nothing more can be left out; false too when it was stopped, or the time was up, before that was known
      * @param runs that it took
      */
     public record Smallest(Candidate candidate, boolean minimal, int runs) {}
@@ -72,7 +72,7 @@ public final class Shrink {
         try (attempts) {
             return new Shrinking(attempts, new Stage(test.workload()::group), told)
                     .smallest(new Recorded(test, run).candidates())
-                    .map(found -> new Smallest(found, !attempts.over(), attempts.runs()));
+                    .map(found -> new Smallest(found, !attempts.over() || attempts.isMinimal(found), attempts.runs()));
         }
     }
 

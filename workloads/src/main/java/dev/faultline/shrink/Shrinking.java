@@ -18,6 +18,7 @@ final class Shrinking {
     /** Up to this size a run is over so soon that other seeds are tried too. */
     private static final int SMALL = 25;
 
+    private static final int LARGE = 200;
     private static final int SEEDS = 6;
 
     private static final List<Duration> GAPS =
@@ -45,6 +46,9 @@ final class Shrinking {
             Candidate plain = plainer(small);
             small = smaller(plain);
             if (small.size() == plain.size()) {
+                small = underOtherSeeds(small);
+            }
+            if (small.size() == plain.size()) {
                 return Optional.of(small);
             }
         }
@@ -61,9 +65,31 @@ final class Shrinking {
         int size;
         do {
             size = small.size();
+            small = halved(small);
             small = without(small, candidate -> candidate.faults().size(), Candidate::withoutFault);
             small = without(small, Candidate::operations, Candidate::without);
         } while (small.size() < size);
+        return small;
+    }
+
+    /**
+     * Where a race has to be lost, leaving out anything throws the dice anew, and small parts go no more readily than large ones. So while
+     * it is large, what is far from faults or half of the load is left out under other seeds too.
+     */
+    private Candidate halved(Candidate from) throws InterruptedException {
+        Candidate small = from;
+        while (small.asked().load().size() > LARGE) {
+            int load = small.asked().load().size();
+            int size = small.size();
+            List<Candidate> less = Stream.of(
+                            Times.aroundFaults(small), small.without(load / 2, load), small.without(0, load / 2))
+                    .filter(candidate -> candidate.size() < size)
+                    .toList();
+            small = firstOr(small, underSeeds(less));
+            if (small.size() == size) {
+                break;
+            }
+        }
         return small;
     }
 
@@ -74,17 +100,8 @@ final class Shrinking {
 
     private Candidate without(Candidate from, ToIntFunction<Candidate> count, Cut cut) throws InterruptedException {
         Candidate small = from;
-        int part = count.applyAsInt(small);
-        while (part > 0) {
+        for (int part = count.applyAsInt(small); part > 0; part /= 2) {
             small = without(small, count, cut, part);
-            if (part == 1 && small.size() <= SMALL) {
-                Candidate less = firstOr(small, underSeeds(each(small, count, cut)));
-                if (less.size() < small.size()) {
-                    small = less;
-                    continue;
-                }
-            }
-            part /= 2;
         }
         return small;
     }
@@ -94,7 +111,7 @@ final class Shrinking {
             throws InterruptedException {
         Candidate small = from;
         int needed = 0;
-        while (needed < count.applyAsInt(small)) {
+        while (needed < count.applyAsInt(small) && !attempts.over()) {
             List<Candidate> smaller = new ArrayList<>();
             for (int begin = needed; begin < count.applyAsInt(small); begin += part) {
                 smaller.add(cut.without(small, begin, begin + part));
@@ -107,6 +124,17 @@ final class Shrinking {
             needed += failing.getAsInt() * part;
         }
         return small;
+    }
+
+    /** With one thing less, if it fails so under another seed. That takes most runs, so it comes last, when they are short. */
+    private Candidate underOtherSeeds(Candidate small) throws InterruptedException {
+        if (small.size() > SMALL) {
+            return small;
+        }
+        List<Candidate> less =
+                new ArrayList<>(each(small, candidate -> candidate.faults().size(), Candidate::withoutFault));
+        less.addAll(each(small, Candidate::operations, Candidate::without));
+        return firstOr(small, underSeeds(less));
     }
 
     /** Without each one of them. */

@@ -1,7 +1,9 @@
 package dev.faultline.shrink;
 
 import dev.faultline.harness.run.asked.AskedOperation;
+import dev.faultline.harness.run.asked.AskedOperations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -38,6 +40,15 @@ final class Times {
             Map.Entry<Long, Long> known = clock.floorEntry(nanos);
             return known == null ? nanos : known.getValue();
         });
+    }
+
+    /** With only that load which comes shortly before or after a fault begins. */
+    static Candidate aroundFaults(Candidate candidate) {
+        List<AskedOperation> load = candidate.asked().load().stream()
+                .filter(one -> candidate.faults().stream()
+                        .anyMatch(fault -> Math.abs(fault.at().toNanos() - one.nanos()) <= SOON))
+                .toList();
+        return candidate.with(new AskedOperations(load, candidate.asked().last()));
     }
 
     private static NavigableSet<Long> moments(Candidate candidate) {
