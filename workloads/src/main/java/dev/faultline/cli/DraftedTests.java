@@ -15,6 +15,8 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -61,7 +63,7 @@ final class DraftedTests implements Draft.Tests {
         boolean before;
         try {
             Files.createDirectories(schedules);
-            ScheduleFile.write(file, faults);
+            ScheduleFile.write(file, withinLimits(faults));
             Path named = schedules.resolve(name(Files.readAllBytes(file)) + ".json");
             before = Files.exists(named);
             file = Files.move(file, named, StandardCopyOption.REPLACE_EXISTING);
@@ -80,6 +82,19 @@ final class DraftedTests implements Draft.Tests {
             }
             throw e;
         }
+    }
+
+    /** Of each kind the first, as many as {@code --fault-limit} allows. */
+    private List<Scheduled> withinLimits(List<Scheduled> faults) {
+        Map<String, Integer> counts = new HashMap<>();
+        List<Scheduled> allowed = new ArrayList<>();
+        for (Scheduled fault : faults) {
+            int most = options.faultLimits.getOrDefault(fault.kind(), Integer.MAX_VALUE);
+            if (counts.merge(fault.kind(), 1, Integer::sum) <= most) {
+                allowed.add(fault);
+            }
+        }
+        return allowed;
     }
 
     @Override

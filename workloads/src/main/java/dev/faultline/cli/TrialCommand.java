@@ -159,6 +159,7 @@ final class TrialCommand implements Callable<Integer> {
             return ExitCode.INVALID;
         }
         Json.write(kept.resolve("search.json"), record);
+        console.line("runs and seconds are medians; each try: " + kept.resolve("search.json"));
         return ExitCode.VALID;
     }
 

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tests of a guided search, each chosen by what those before it reached. A share of them is what plain seeds would run anyway, another
- * has faults in other rhythms; the rest are made of runs that reached something new, the likelier the rarer that is, as
- * fuzzers have it.
+ * The tests of a guided search, each chosen by what those before it reached. Every other one is what plain seeds would run anyway, so what
+ * these find in n runs is found in fewer than 2n. The rest are {@link Bursts} at first; later also faults in other rhythms, and {@link
+ * Mutations} of runs that reached something new, the likelier the rarer that is, as fuzzers have it.
  *
  * <p>A test is chosen when all but the last few before it are over, and these are never looked at, over or not: so one seed gives the same
  * search on any machine, however many runs it makes at a time.
@@ -38,11 +38,15 @@ public final class GuidedSearch implements RunWatch {
     /** So many runs can be under way at a time. */
     static final int UNDER_WAY_MAX = 16;
 
+    /** Among fewer runs everything is rare. */
+    private static final int RUNS_BEFORE_MUTATIONS = 16;
+
     private final Test asked;
     private final int runs;
     private final Draft.Tests tests;
     private final int underWay;
-    private final Space space;
+    private volatile Space space;
+    private final Reactions reactions = new Reactions();
     private final Corpus corpus = new Corpus();
     private final List<Draft> drafts = new ArrayList<>();
     private final IdentityHashMap<Test, Integer> underWayNow = new IdentityHashMap<>();
@@ -93,7 +97,7 @@ public final class GuidedSearch implements RunWatch {
     }
 
     private synchronized Test choose() {
-        awaitThoseBefore(drafts.size() - underWay);
+        awaitThoseBefore(Math.max(drafts.size() - underWay, Math.floorDiv(drafts.size() - 1, 2)));
         Draft draft = draft(drafts.size());
         Test test;
         try {
@@ -103,6 +107,7 @@ public final class GuidedSearch implements RunWatch {
             draft = Draft.asAsked(nextPlain());
             test = tests.of(draft);
         }
+        space = space.with(test);
         underWayNow.put(test, drafts.size());
         drafts.add(draft);
         return test;
@@ -127,6 +132,9 @@ public final class GuidedSearch implements RunWatch {
 
     private void learn(Result result) {
         learned++;
+        if (result.draft().equals(Draft.asAsked(result.draft().seed()))) {
+            reactions.add(result.reach().reactions());
+        }
         boolean fresh = corpus.count(result.reach()) > 0;
         if (fresh && !result.failed()) {
             Draft draft = result.draft();
@@ -136,12 +144,16 @@ public final class GuidedSearch implements RunWatch {
 
     private Draft draft(int number) {
         Dice dice = asked.seed().fork("search").fork(number).dice();
-        int share = number % 10;
-        if (share == 0 || share == 5) {
+        if (number % 2 == 0) {
             return Draft.asAsked(nextPlain());
         }
-        return corpus.isEmpty() || share % 2 == 0 || !space.hasFaults()
-                ? space.otherRhythm(new Seed(dice.below(10_000_000)), dice)
+        Seed seed = new Seed(dice.below(10_000_000));
+        int turn = number < RUNS_BEFORE_MUTATIONS ? 0 : number / 2 % 4;
+        if (!space.hasFaults() || turn == 2) {
+            return space.otherRhythm(seed, dice);
+        }
+        return turn == 0 || corpus.isEmpty()
+                ? new Draft(seed, space.latency(dice), null, null, new Bursts(space, reactions, dice).schedule())
                 : new Mutations(space, corpus, dice).next();
     }
 

@@ -1,6 +1,7 @@
 package dev.faultline.search;
 
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.NodeEvent;
 
 /** Something that a run did, at a time of the history's clock. */
 sealed interface Happening {
@@ -13,7 +14,12 @@ sealed interface Happening {
     record Healed(long nanos, FaultsRecord.Window fault) implements Happening {}
 
     /** A node told, or was seen to do, something. */
-    record Event(long nanos, String node, String kind) implements Happening {}
+    record Event(long nanos, String node, String kind) implements Happening {
+        /** Whether it has become the leader. */
+        boolean leads() {
+            return kind.equals(NodeEvent.LEADS) || kind.equals("leader");
+        }
+    }
 
     /**
      * A message of some kind came, or was lost.

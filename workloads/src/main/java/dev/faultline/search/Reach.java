@@ -11,9 +11,10 @@ import java.util.Optional;
  * @param features a hash of each thing that it did, with how often in steps of about two
  * @param near those of them that are near misses
  * @param moments what nodes did, in order, for faults to be aimed at
+ * @param reactions how soon they did it
  */
-record Reach(LongSet features, LongSet near, List<Moment> moments) {
-    static final Reach NOTHING = new Reach(new LongOpenHashSet(), new LongOpenHashSet(), List.of());
+record Reach(LongSet features, LongSet near, List<Moment> moments, Reactions reactions) {
+    static final Reach NOTHING = new Reach(new LongOpenHashSet(), new LongOpenHashSet(), List.of(), new Reactions());
 
     /**
      * A node did something.

@@ -1,6 +1,5 @@
 package dev.faultline.search;
 
-import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.search.Happening.Event;
 import dev.faultline.search.Happening.Healed;
 import dev.faultline.search.Happening.Injected;
@@ -29,6 +28,7 @@ final class Scene {
 
     private final Map<String, Integer> counts = new LinkedHashMap<>();
     private final Set<String> near = new LinkedHashSet<>();
+    private final List<Happening> seen = new ArrayList<>();
     private final List<Moment> moments = new ArrayList<>();
     private final List<String> kinds = new ArrayList<>();
     private final List<String> nodes = new ArrayList<>();
@@ -43,6 +43,7 @@ final class Scene {
     private long twoLeadSince;
 
     void see(Happening happening) {
+        seen.add(happening);
         if (happening instanceof Event event) {
             event(event);
         } else if (happening instanceof Message message) {
@@ -67,7 +68,7 @@ final class Scene {
     }
 
     private void event(Event event) {
-        boolean leads = event.kind().equals(NodeEvent.LEADS) || event.kind().equals("leader");
+        boolean leads = event.leads();
         String who = leaders.contains(event.node()) ? "leader " : "";
         String whom = hit.contains(event.node()) ? " that is hit" : "";
         if (leads) {
@@ -143,7 +144,7 @@ final class Scene {
                 misses.add(hash(what));
             }
         });
-        return new Reach(features, misses, List.copyOf(moments));
+        return new Reach(features, misses, List.copyOf(moments), Reactions.of(seen));
     }
 
     /** FNV-1a, 64 bits. */

@@ -9,6 +9,7 @@ import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,26 +29,31 @@ record Space(List<FaultKind> kinds, List<Target> targets, List<String> nodes, Du
     private static final double MILLIS_MIN_OF_NETWORKS = 300;
 
     /** No more faults than that in a run: each costs time to be planned, proved and written down. */
-    private static final int FAULTS_MAX = 60;
+    static final int FAULTS_MAX = 1000;
+
+    /** Of those that are drawn, after each of which recovery is awaited. */
+    private static final int DRAWN_MAX = 60;
 
     /** @param test as it was asked for, its faults drawn */
     static Space of(Test test, boolean latencies) {
-        Map<String, FaultKind> kinds = new LinkedHashMap<>();
-        TreeSet<Target> targets = new TreeSet<>();
+        List<String> nodes = IntStream.rangeClosed(1, test.shape().nodes())
+                .mapToObj(number -> "n" + number)
+                .toList();
+        return new Space(List.of(), List.of(), nodes, test.shape().timeLimit(), latencies).with(test);
+    }
+
+    /** With what another seed has drawn: one short run has not all that was asked for. */
+    Space with(Test test) {
+        Map<String, FaultKind> named = new LinkedHashMap<>();
+        kinds.forEach(kind -> named.put(kind.name(), kind));
+        TreeSet<Target> hit = new TreeSet<>(targets);
         test.plan().faults().forEach(entry -> {
             if (entry instanceof Planned planned) {
-                kinds.putIfAbsent(planned.kind(), planned.ofKind());
-                targets.add(planned.target());
+                named.putIfAbsent(planned.kind(), planned.ofKind());
+                hit.add(planned.target());
             }
         });
-        return new Space(
-                List.copyOf(kinds.values()),
-                List.copyOf(targets),
-                IntStream.rangeClosed(1, test.shape().nodes())
-                        .mapToObj(number -> "n" + number)
-                        .toList(),
-                test.shape().timeLimit(),
-                latencies);
+        return new Space(List.copyOf(named.values()), List.copyOf(hit), nodes, time, latencies);
     }
 
     /** Whether there are faults to choose among. */
@@ -61,7 +67,7 @@ record Space(List<FaultKind> kinds, List<Target> targets, List<String> nodes, Du
         if (!hasFaults()) {
             return new Draft(seed, latency, null, null, null);
         }
-        double round = time.toMillis() / (double) FAULTS_MAX;
+        double round = time.toMillis() / (double) DRAWN_MAX;
         double longest = time.toMillis() / (2.0 * kinds.size());
         double both = between(Math.min(round, longest), longest, dice);
         double part = 0.1 + 0.8 * dice.nextDouble();
@@ -79,8 +85,28 @@ record Space(List<FaultKind> kinds, List<Target> targets, List<String> nodes, Du
 
     /** How long a fault may hold. */
     Duration hold(String kind, Dice dice) {
-        boolean ofProcesses = List.of("kill", "pause", "restart").contains(kind);
-        return millis(between(ofProcesses ? MILLIS_MIN : MILLIS_MIN_OF_NETWORKS, time.toMillis() / 3.0, dice));
+        return millis(between(holdMillisMin(kind), time.toMillis() / 3.0, dice));
+    }
+
+    static double holdMillisMin(String kind) {
+        return endsProcesses(kind) || kind.equals("pause") ? MILLIS_MIN : MILLIS_MIN_OF_NETWORKS;
+    }
+
+    static boolean endsProcesses(String kind) {
+        return List.of("kill", "restart", "disk").contains(kind);
+    }
+
+    static String shape(FaultKind kind, Dice dice) {
+        return dice.oneOf(kind.shapes().stream().flatMap(List::stream).toList());
+    }
+
+    /** How many nodes that is; if the user does not want it hit, the nearest number that may be. */
+    int size(Target wanted) {
+        int size = wanted.size(nodes.size());
+        return targets.stream()
+                .map(target -> target.size(nodes.size()))
+                .min(Comparator.comparingInt(allowed -> Math.abs(allowed - size)))
+                .orElseThrow();
     }
 
     /**
@@ -94,9 +120,8 @@ record Space(List<FaultKind> kinds, List<Target> targets, List<String> nodes, Du
     }
 
     Scheduled fault(FaultKind kind, Duration at, @Nullable String hit, @Nullable String leader, Dice dice) {
-        List<String> shapes = kind.shapes().stream().flatMap(List::stream).toList();
-        Target target = hit == null ? dice.oneOf(targets) : Target.LEADER;
-        Planned planned = new Planned(1, kind, dice.oneOf(shapes), target, kind.hold(), new Seed(dice.nextLong()));
+        Target target = hit == null || size(Target.ONE) > 1 ? dice.oneOf(targets) : Target.LEADER;
+        Planned planned = new Planned(1, kind, shape(kind, dice), target, kind.hold(), new Seed(dice.nextLong()));
         return new Scheduled(1, planned.resolve(nodes, hit == null ? leader : hit), at, hold(kind.name(), dice));
     }
 

@@ -11,35 +11,37 @@ import java.util.Locale;
 public final class SearchTable {
     private SearchTable() {}
 
-    /** A row for each bug, in medians. */
+    /** A row for each bug: the runs and seconds of the middle try, and how many tries found it. */
     public static List<String> lines(SearchRecord search) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("planted bug", "drawn faults", "tries", "random", "guided", "random", "guided"));
+        rows.add(List.of("planted bug", "random", "in", "found", "guided", "in", "found"));
         search.bugs().forEach(bug -> rows.add(row(bug, search.runsMost())));
-        return TrialTable.aligned(rows, 2);
+        return TrialTable.aligned(rows, 1);
     }
 
     /** One bug. */
     public static String line(BugSearch bug, int most) {
-        List<String> row = row(bug, most);
-        return "  " + row.get(0) + ": " + row.get(3) + " with plain seeds (" + row.get(5) + "), " + row.get(4)
-                + " guided (" + row.get(6) + "), " + row.get(2) + " tries";
+        return "  " + bug.bug() + ": " + runs(bug.random(), most) + " with plain seeds (" + seconds(bug.random())
+                + "), " + runs(bug.guided(), most) + " guided (" + seconds(bug.guided()) + ")";
     }
 
     private static List<String> row(BugSearch bug, int most) {
-        return List.of(
-                bug.bug(),
-                bug.faults(),
-                Figures.count(bug.random().size()),
-                runs(bug.random(), most),
-                runs(bug.guided(), most),
-                seconds(bug.random()),
-                seconds(bug.guided()));
+        List<String> row = new ArrayList<>(List.of(bug.bug()));
+        for (List<Try> tries : List.of(bug.random(), bug.guided())) {
+            row.addAll(List.of(runs(tries, most), seconds(tries), found(tries)));
+        }
+        return row;
+    }
+
+    private static String found(List<Try> tries) {
+        return Figures.count(tries.stream().filter(one -> one.runs() != null).count()) + "/"
+                + Figures.count(tries.size());
     }
 
     private static String runs(List<Try> tries, int most) {
         Integer median = SearchRecord.median(tries);
-        return (median == null ? "> " + most : median) + " runs";
+        int runs = median == null ? most : median;
+        return (median == null ? "> " : "") + runs + (runs == 1 ? " run" : " runs");
     }
 
     private static String seconds(List<Try> tries) {

@@ -38,10 +38,12 @@ class SearchedRunsTest {
     @TempDir
     Path results;
 
-    private Draft draft(int atMillis) {
+    private Draft draft(Integer... atMillis) {
         Kill kill = new Kill(new TreeSet<>(List.of("n1")));
-        Scheduled scheduled = new Scheduled(1, kill, Duration.ofMillis(atMillis), Duration.ofMillis(700));
-        return new Draft(new Seed(3), Duration.ofMillis(5), null, null, List.of(scheduled));
+        List<Scheduled> faults = Stream.of(atMillis)
+                .map(at -> new Scheduled(1, kill, Duration.ofMillis(at), Duration.ofMillis(700)))
+                .toList();
+        return new Draft(new Seed(3), Duration.ofMillis(5), null, null, faults);
     }
 
     private Outcome run(DraftedTests tests, Draft draft, boolean kept) throws InterruptedException {
@@ -72,6 +74,15 @@ class SearchedRunsTest {
         Terminal.Ended again = Terminal.run("replay", String.valueOf(outcome.folder()));
         assertThat(again.out()).anyMatch(line -> line.startsWith("identical: "));
         assertThat(options.faults).as("what the user asked for stays").isEqualTo("partition");
+    }
+
+    @Test
+    void a_search_makes_up_no_more_faults_than_their_limit() {
+        TestOptions options = new TestOptions();
+        new CommandLine(options).parseArgs("--system=single-leader", "--faults=kill", "--fault-limit=kill=2");
+        Draft three = draft(1000, 2000, 3000);
+        DraftedTests tests = new DraftedTests(options, kinds -> Map.of(), results, outcome -> false);
+        assertThat(tests.of(three).plan().faults()).hasSize(2);
     }
 
     @Test

@@ -66,6 +66,11 @@ class GuidedSearchTest {
         assertThat(inTurn)
                 .as("some are made of runs that reached something")
                 .anySatisfy(draft -> assertThat(draft.faults()).isNotNull());
+        for (int plain = 0; plain < RUNS / 2; plain++) {
+            assertThat(inTurn.get(1 + 2 * plain))
+                    .as("every other run is that of the next plain seed")
+                    .isEqualTo(Draft.asAsked(new Seed(1 + plain)));
+        }
         assertThat(search(3)).isEqualTo(inTurn);
     }
 }

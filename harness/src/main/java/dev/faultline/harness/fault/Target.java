@@ -25,18 +25,22 @@ public enum Target {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
+    /** How many it is, of so many nodes. */
+    public int size(int nodes) {
+        return switch (this) {
+            case ONE, LEADER -> 1;
+            case MINORITY -> Math.max(1, (nodes - 1) / 2);
+            case MAJORITY -> Math.min(nodes, nodes / 2 + 1);
+            case ALL -> nodes;
+        };
+    }
+
     /** Picks nodes by {@code dice}. Always draws the same number of times, so that a known leader changes nothing after it. */
     SortedSet<String> pick(List<String> nodes, @Nullable String leader, Dice dice) {
         List<String> drawn = new ArrayList<>(dice.shuffled(nodes));
-        int size = switch (this) {
-            case ONE, LEADER -> 1;
-            case MINORITY -> Math.max(1, (nodes.size() - 1) / 2);
-            case MAJORITY -> Math.min(nodes.size(), nodes.size() / 2 + 1);
-            case ALL -> nodes.size();
-        };
         if (this == LEADER && leader != null) {
             return new TreeSet<>(List.of(leader));
         }
-        return new TreeSet<>(drawn.subList(0, size));
+        return new TreeSet<>(drawn.subList(0, size(nodes.size())));
     }
 }

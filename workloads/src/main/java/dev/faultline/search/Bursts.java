@@ -1,0 +1,131 @@
+package dev.faultline.search;
+
+import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Target;
+import dev.faultline.harness.time.Dice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Makes one schedule of faults that come while the cluster still deals with the one before, which drawn faults never do. Patterns take
+ * parts of the run in a drawn order, and all times are multiples of the {@link Reactions} that earlier runs have shown.
+ */
+final class Bursts {
+    private static final int TURNS = 4;
+
+    private final Space space;
+    private final Reactions reactions;
+    private final Dice dice;
+    private final List<Scheduled> faults = new ArrayList<>();
+    private double nowMillis;
+
+    Bursts(Space space, Reactions reactions, Dice dice) {
+        this.space = space;
+        this.reactions = reactions;
+        this.dice = dice;
+    }
+
+    /** All of it is over within the time of the run. */
+    List<Scheduled> schedule() {
+        List<Pattern> patterns = dice.shuffled(patterns());
+        nowMillis = reactions.toFault(dice);
+        for (int part = 1; part <= patterns.size(); part++) {
+            double share = part / (double) patterns.size();
+            while (nowMillis < share * space.time().toMillis() && faults.size() < share * Space.FAULTS_MAX) {
+                patterns.get(part - 1).add(kind(), reactions.toFault(dice));
+            }
+        }
+        return space.inOrder(faults);
+    }
+
+    /** Turns and crash loops are aimed at elections; a fault of no length is felt only if it ends a process. */
+    private List<Pattern> patterns() {
+        if (!reactions.elects()) {
+            return List.of(this::relapse, this::relapse, this::relapse, this::hail);
+        }
+        return space.kinds().stream().anyMatch(kind -> Space.endsProcesses(kind.name()))
+                ? List.of(this::inTurns, this::relapse, this::crashLoop, this::crashLoop, this::hail)
+                : List.of(this::inTurns, this::inTurns, this::inTurns, this::relapse);
+    }
+
+    /** A few faults of one kind. */
+    private interface Pattern {
+        /** @param pace the milliseconds in which nodes react to a fault */
+        void add(FaultKind kind, double pace);
+    }
+
+    /** Any, and rather one that nodes were seen to react to. */
+    private FaultKind kind() {
+        FaultKind one = dice.oneOf(space.kinds());
+        FaultKind other = dice.oneOf(space.kinds());
+        return reactions.count(one.name()) >= reactions.count(other.name()) ? one : other;
+    }
+
+    /** Two are away in turns, so that each comes back to what the other has left half done. */
+    private void inTurns(FaultKind kind, double pace) {
+        List<String> away = some(Target.ONE);
+        List<String> back = beside(away, Target.ONE);
+        for (int turn = 0; turn < TURNS; turn++) {
+            add(kind, turn % 2 == 0 ? away : back, pace * Space.between(1, 4, dice));
+        }
+    }
+
+    /** Most are away until the rest have noticed. Hardly back they fail again, or the rest do, or both. */
+    private void relapse(FaultKind kind, double pace) {
+        List<String> most = some(Target.MAJORITY);
+        add(kind, most, pace * Space.between(1.1, 1.6, dice));
+        if (dice.below(4) > 0) {
+            add(kind, beside(most, Target.MINORITY), 0);
+        }
+        nowMillis += reactions.toHeal(dice) * dice.nextDouble();
+        if (dice.below(4) > 0) {
+            add(kind, most, pace * Space.between(0.1, 0.5, dice));
+        }
+        nowMillis += reactions.toHeal(dice);
+    }
+
+    /** All fail at once, and while they find together again one of them fails over and over. */
+    private void crashLoop(FaultKind kind, double pace) {
+        add(kind, some(Target.ALL), 0);
+        List<String> one = some(Target.ONE);
+        double end = nowMillis + 1.2 * pace;
+        nowMillis += 0.6 * pace;
+        while (nowMillis < end) {
+            add(kind, one, 0);
+            nowMillis += pace * Space.between(0.03, 0.15, dice);
+        }
+        nowMillis += pace;
+    }
+
+    /** Anybody fails, too briefly to be missed and in the middle of work. */
+    private void hail(FaultKind kind, double pace) {
+        add(kind, some(dice.oneOf(space.targets())), 0);
+        nowMillis += pace * Space.between(0.1, 1, dice);
+    }
+
+    private List<String> some(Target wanted) {
+        return beside(List.of(), wanted);
+    }
+
+    /** Other nodes than those, as far as there are any. */
+    private List<String> beside(List<String> those, Target wanted) {
+        List<String> nodes = new ArrayList<>(dice.shuffled(space.nodes()));
+        nodes.removeAll(those);
+        nodes.addAll(those);
+        return nodes.subList(0, space.size(wanted));
+    }
+
+    private void add(FaultKind kind, List<String> targets, double millis) {
+        double hold = Math.max(Space.holdMillisMin(kind.name()), millis);
+        if (nowMillis + hold < space.time().toMillis()) {
+            faults.add(new Scheduled(
+                    1,
+                    kind.draw(Space.shape(kind, dice), new TreeSet<>(targets), space.nodes(), dice),
+                    Space.millis(nowMillis),
+                    Space.millis(hold)));
+        }
+        nowMillis += hold + reactions.handling(kind.name());
+    }
+}

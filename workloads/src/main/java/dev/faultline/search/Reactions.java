@@ -1,0 +1,117 @@
+package dev.faultline.search;
+
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.time.Dice;
+import dev.faultline.search.Happening.Event;
+import dev.faultline.search.Happening.Healed;
+import dev.faultline.search.Happening.Injected;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The pace of a system, in milliseconds: how long after a fault begins or ends its nodes first do each kind of thing. A fault that comes then
+ * meets them in the middle of it, whether they elect in 30 ms or in 10 s.
+ */
+final class Reactions {
+    private static final double MILLI = 1e6;
+    private static final int KEPT_MAX = 1000;
+
+    /** What comes sooner is the fault itself, such as a node that tells of its start. */
+    private static final double MILLIS_MIN = 2;
+
+    private final List<Double> toFaults = new ArrayList<>();
+    private final List<Double> toHeals = new ArrayList<>();
+    private final Map<String, Double> handling = new HashMap<>();
+    private final Map<String, Integer> counts = new HashMap<>();
+    private boolean elects;
+
+    /** @param happenings of one run, in order of time */
+    static Reactions of(List<Happening> happenings) {
+        Reactions seen = new Reactions();
+        Set<String> kinds = new HashSet<>();
+        Happening cause = null;
+        for (Happening happening : happenings) {
+            if (happening instanceof Injected || happening instanceof Healed) {
+                cause = happening;
+                kinds.clear();
+            } else if (cause != null && happening instanceof Event event && kinds.add(event.kind())) {
+                seen.reacted(cause, event);
+            }
+            if (happening instanceof Healed healed) {
+                seen.handled(healed.fault(), healed.nanos());
+            }
+        }
+        return seen;
+    }
+
+    private void reacted(Happening cause, Event event) {
+        elects |= event.leads();
+        double millis = (event.nanos() - cause.nanos()) / MILLI;
+        if (millis < MILLIS_MIN) {
+            return;
+        }
+        if (cause instanceof Injected injected) {
+            toFaults.add(millis);
+            counts.merge(injected.fault().kind(), 1, Integer::sum);
+        } else {
+            toHeals.add(millis);
+        }
+    }
+
+    private void handled(FaultsRecord.Window fault, long healed) {
+        Long from = fault.injectEnd();
+        Long to = fault.healStart();
+        if (from != null && to != null) {
+            handling.merge(fault.kind(), (from - fault.injectStart() + healed - to) / MILLI, Math::max);
+        }
+    }
+
+    /** Learns from another run. */
+    void add(Reactions other) {
+        if (toFaults.size() + toHeals.size() < KEPT_MAX) {
+            toFaults.addAll(other.toFaults);
+            toFaults.sort(null);
+            toHeals.addAll(other.toHeals);
+            elects |= other.elects;
+            other.counts.forEach((kind, count) -> counts.merge(kind, count, Integer::sum));
+            other.handling.forEach((kind, millis) -> handling.merge(kind, millis, Math::max));
+        }
+    }
+
+    /** One of the times after which nodes did something about a fault. */
+    double toFault(Dice dice) {
+        return oneOf(toFaults, dice);
+    }
+
+    /** One of the times after which nodes did something once a fault was over. */
+    double toHeal(Dice dice) {
+        return oneOf(toHeals, dice);
+    }
+
+    /** Whether faults have made another node the leader. */
+    boolean elects() {
+        return elects;
+    }
+
+    /** How often nodes did something about faults of that kind. */
+    int count(String kind) {
+        return counts.getOrDefault(kind, 0);
+    }
+
+    /** The longest that it took to inject and heal a fault of that kind. */
+    double handling(String kind) {
+        return handling.getOrDefault(kind, 0.0);
+    }
+
+    /** What comes much later than most reactions to faults would have come anyway. */
+    private double oneOf(List<Double> seen, Dice dice) {
+        if (seen.isEmpty() || toFaults.isEmpty()) {
+            return Space.between(100, 3000, dice);
+        }
+        return Math.min(dice.oneOf(seen), 1.5 * toFaults.get(toFaults.size() / 2));
+    }
+}
