@@ -8,6 +8,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.reserve;
 
+import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -47,6 +48,10 @@ public final class Register implements Workload<Registers> {
     private static final Option OPS_PER_KEY =
             Option.number("ops-per-key", "operations on a key before the next one is begun", 1500, 1);
     private static final String WITH_CAS = "whether clients compare-and-set, or only read and write";
+
+    /** Numbers as the keys of a run are, since a client may take any other text for key 0; and more than a run comes to. */
+    private static final int EXERCISED_KEYS_FROM = 2_000_000_000;
+
     private static final int WRITES_PER_DELETION = 4;
     private static final String DELETES = "deletes";
     private static final Option WITH_DELETES =
@@ -104,7 +109,7 @@ public final class Register implements Workload<Registers> {
 
     @Override
     public void exercise(Registers registers, Options options, int client) throws Exception {
-        String key = "warm-up-" + client;
+        String key = Integer.toString(EXERCISED_KEYS_FROM + client);
         warmUp(registers);
         registers.write(key, 0);
         registers.read(key);
