@@ -18,6 +18,7 @@ import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.SystemUnderTest.Process;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,9 +74,13 @@ public final class Nats
 
     @Override
     public void requireConsistent(Options options) {
-        if (options.get(VERSION).equals(OF_DEBIAN) && syncsAlways(options)) {
+        if (isDebians(options) && syncsAlways(options)) {
             throw new IllegalArgumentException(SYNC + ": must be default with version=2.9, which cannot sync always");
         }
+    }
+
+    static boolean isDebians(Options options) {
+        return options.get(VERSION).equals(OF_DEBIAN);
     }
 
     private static boolean syncsAlways(Options options) {

@@ -10,10 +10,13 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
 import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.api.StreamInfo;
+import io.nats.client.api.StreamState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,12 +96,21 @@ final class NatsQueues implements BrokerQueues {
 
     @Override
     public boolean isEmpty(String queue) throws Exception {
+        StreamInfo stream = connection.management().getStreamInfo(queue);
+        StreamState stored = stream.getStreamState();
         ConsumerInfo consumer = connection.management().getConsumerInfo(queue, CONSUMER);
-        // Of a consumer that has no leader any replica may tell, with no figures.
-        return consumer.getClusterInfo() != null
-                && consumer.getClusterInfo().getLeader() != null
+        // A consumer counts what is pending by its own server's replica of the stream, which may lag.
+        return isLed(stream.getClusterInfo())
+                && isLed(consumer.getClusterInfo())
+                && (stored.getMsgCount() == 0
+                        || consumer.getDelivered().getStreamSequence() >= stored.getLastSequence())
                 && consumer.getNumPending() == 0
                 && consumer.getNumAckPending() == 0;
+    }
+
+    /** Of a group that has no leader any replica may tell, with no figures. */
+    private static boolean isLed(@Nullable ClusterInfo group) {
+        return group != null && group.getLeader() != null;
     }
 
     @Override

@@ -1,41 +1,52 @@
 package dev.faultline.systems.nats;
 
+import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.VersionedRegisters;
+import dev.faultline.harness.net.Held;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.KeyValue;
 import io.nats.client.KeyValueOptions;
+import io.nats.client.PublishOptions;
 import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.KeyValueEntry;
 import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Keys of a bucket. A compare-and-set is an update of the revision that was read. */
 final class NatsRegisters implements VersionedRegisters {
     static final Option READS = Option.oneOf(
             "reads",
-            "of registers. quorum: by the leader, after a write to another key; leader: by whoever takes itself for it; direct: by any replica",
+            "of registers. quorum: by the leader, confirmed by a write to another key; leader: by whoever takes itself for it; direct: by any replica",
             "quorum",
             "leader",
             "direct");
 
     private static final String BUCKET = "registers";
+    private static final String SUBJECTS = "$KV." + BUCKET + ".";
+    private static final String BARRIER = "barrier";
 
     /** "Wrong last sequence": the key has another revision, or a write to it is under way. */
     private static final Set<Integer> OTHER_REVISION = Set.of(10071, 10164);
 
     private final NatsConnection connection;
     private final KeyValue bucket;
-    private final boolean writesFirst;
+    private final boolean confirms;
+
+    /** Whether a write can be made to depend on another key, as from 2.11 on. */
+    private final boolean comparesOtherKeys;
 
     /** Closes the connection when the bucket is not to be had. */
     NatsRegisters(NatsConnection connection, Options options) throws IOException {
         this.connection = connection;
-        this.writesFirst = options.get(READS.name()).equals("quorum");
+        this.comparesOtherKeys = !Nats.isDebians(options);
+        this.confirms = options.get(READS.name()).equals("quorum");
         try {
             this.bucket = connection.driver.keyValue(
                     BUCKET, KeyValueOptions.builder(connection.patience).build());
@@ -50,7 +61,7 @@ final class NatsRegisters implements VersionedRegisters {
             throws IOException, JetStreamApiException {
         management.addStream(StreamConfiguration.builder()
                 .name("KV_" + BUCKET)
-                .subjects("$KV." + BUCKET + ".>")
+                .subjects(SUBJECTS + ">")
                 .maxMessagesPerSubject(1)
                 .discardPolicy(DiscardPolicy.New)
                 .allowRollup(true)
@@ -63,10 +74,24 @@ final class NatsRegisters implements VersionedRegisters {
     /** A leader that is cut off answers for up to 20 s, though another may lead after 4. It cannot write. */
     @Override
     public @Nullable Long read(String key) throws Exception {
-        if (writesFirst) {
-            write("barrier", 0);
+        if (confirms && !comparesOtherKeys) {
+            write(BARRIER, 0);
         }
-        return VersionedRegisters.super.read(key);
+        Held held = held(key);
+        if (confirms && comparesOtherKeys && !isStill(key, held == null ? 0 : held.version())) {
+            throw new DefiniteFailure("written since it was read");
+        }
+        return held == null ? null : held.value();
+    }
+
+    /** A write alone would not tell that the leader who took it is the one who answered the read. */
+    private boolean isStill(String key, long revision) throws Exception {
+        JetStream stream = connection.driver.jetStream(connection.patience);
+        PublishOptions unchanged = PublishOptions.builder()
+                .expectedLastSubjectSequence(revision)
+                .expectedLastSubjectSequenceSubject(SUBJECTS + key)
+                .build();
+        return hadRevision(() -> stream.publish(SUBJECTS + BARRIER, NatsConnection.bytes(0), unchanged));
     }
 
     @Override
@@ -82,8 +107,12 @@ final class NatsRegisters implements VersionedRegisters {
 
     @Override
     public boolean writeIf(String key, long version, long value) throws Exception {
+        return hadRevision(() -> bucket.update(key, NatsConnection.bytes(value), version));
+    }
+
+    private static boolean hadRevision(Callable<?> publication) throws Exception {
         try {
-            NatsConnection.publish(() -> bucket.update(key, NatsConnection.bytes(value), version));
+            NatsConnection.publish(publication);
             return true;
         } catch (JetStreamApiException e) {
             if (OTHER_REVISION.contains(e.getApiErrorCode())) {

@@ -35,6 +35,9 @@ final class RabbitQueues implements BrokerQueues {
     /** A message that reaches no queue comes back, and is then confirmed like any other. */
     private volatile boolean returned;
 
+    /** The driver's own wait can miss a refusal that comes just as it begins; its listeners hear of it before. */
+    private volatile boolean refused;
+
     RabbitQueues(Node node, Duration timeout) throws IOException, TimeoutException {
         this.broker = new Broker(node, timeout);
         this.timeoutMillis = (int) Math.max(1, timeout.toMillis());
@@ -42,6 +45,7 @@ final class RabbitQueues implements BrokerQueues {
         try {
             this.channel = connection.createChannel();
             channel.addReturnListener(message -> returned = true);
+            channel.addConfirmListener((tag, several) -> {}, (tag, several) -> refused = true);
             channel.confirmSelect();
         } catch (IOException | RuntimeException e) {
             connection.abort(timeoutMillis);
@@ -80,7 +84,7 @@ final class RabbitQueues implements BrokerQueues {
                 true,
                 MessageProperties.MINIMAL_PERSISTENT_BASIC,
                 Long.toString(value).getBytes(UTF_8));
-        if (!channel.waitForConfirms(timeoutMillis)) {
+        if (!channel.waitForConfirms(timeoutMillis) || refused) {
             throw new IOException("the broker does not confirm it");
         }
         if (returned) {

@@ -8,7 +8,6 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.reserve;
 
-import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -16,6 +15,7 @@ import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Turn;

@@ -116,7 +116,9 @@ class RegisterTest {
         List<String> calls = new ArrayList<>();
         Registers registers = (Registers) Proxy.newProxyInstance(
                 RegisterTest.class.getClassLoader(), new Class<?>[] {Registers.class}, (proxy, method, arguments) -> {
-                    if (!method.getName().equals("read")) { assertThat(Integer.parseInt((String) arguments[0])).isGreaterThan(1_000_000_000); }
+                    if (!method.getName().equals("read")) {
+                        assertThat(Integer.parseInt((String) arguments[0])).isGreaterThan(1_000_000_000);
+                    }
                     calls.add(method.getName());
                     return method.getReturnType() == boolean.class ? Boolean.TRUE : null;
                 });
