@@ -11,7 +11,9 @@ import dev.faultline.systems.cassandra.Cassandra;
 import dev.faultline.systems.etcd.Etcd;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.systems.leaderless.Leaderless;
+import dev.faultline.systems.nats.Nats;
 import dev.faultline.systems.postgres.Postgres;
+import dev.faultline.systems.rabbitmq.RabbitMq;
 import dev.faultline.systems.redis.Redis;
 import dev.faultline.systems.zookeeper.ZooKeeper;
 import dev.faultline.workloads.append.Append;
@@ -40,6 +42,8 @@ final class Catalogue {
                     new ZooKeeper(),
                     new Cassandra(),
                     new Postgres(),
+                    new Nats(),
+                    new RabbitMq(),
                     new SingleLeader(),
                     new Leaderless()),
             SystemUnderTest::name);
