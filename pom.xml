@@ -32,6 +32,8 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <!-- As in the image of its nodes. -->
+    <kafka.version>4.3.1</kafka.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <clojure.version>1.12.0</clojure.version>
     <commons-io.version>2.20.0</commons-io.version>
@@ -193,6 +195,18 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <!-- Beside SLF4J it asks only for compression, which is not used here. -->
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Its metrics and its clock of microseconds are not used here, and it does without them. -->
       <dependency>

@@ -9,6 +9,7 @@ import dev.faultline.hosts.HostSource;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.cassandra.Cassandra;
 import dev.faultline.systems.etcd.Etcd;
+import dev.faultline.systems.kafka.Kafka;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.systems.leaderless.Leaderless;
 import dev.faultline.systems.nats.Nats;
@@ -20,6 +21,7 @@ import dev.faultline.workloads.append.Append;
 import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.counter.Counter;
 import dev.faultline.workloads.lock.Lock;
+import dev.faultline.workloads.log.Log;
 import dev.faultline.workloads.membership.Membership;
 import dev.faultline.workloads.membership.Views;
 import dev.faultline.workloads.queue.Queue;
@@ -41,6 +43,7 @@ final class Catalogue {
                     new Redis(),
                     new ZooKeeper(),
                     new Cassandra(),
+                    new Kafka(),
                     new Postgres(),
                     new Nats(),
                     new RabbitMq(),
@@ -59,6 +62,7 @@ final class Catalogue {
                     new RwRegister(),
                     new Counter(),
                     new Queue(),
+                    new Log(),
                     new TasksOnce(),
                     new Membership(),
                     new Views()),

@@ -97,7 +97,7 @@ final class ShrunkFailure {
                 "shrunk",
                 String.format(
                         Locale.ROOT,
-                        "%s, in %,d runs",
+                        "from %s, in %,d runs",
                         Remains.size(read.faults().size(), read.operations().size()),
                         smallest.runs()),
                 took);
