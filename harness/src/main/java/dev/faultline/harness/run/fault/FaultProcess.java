@@ -17,7 +17,6 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.time.Await;
-import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
