@@ -2,6 +2,7 @@ package dev.faultline.harness.system;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ public final class Processes {
     private Processes() {}
 
     /**
-     * The one process whose program has this name; zombies do not count. Empty when there is none.
+     * The oldest process whose program has this name, as a server may start its like for a moment; zombies do not count. Empty when there is none.
      *
      * @throws dev.faultline.harness.cluster.ShellException when the node could not be asked: that is not to be taken for none
      */
@@ -22,7 +23,8 @@ public final class Processes {
                 .lines()
                 .map(Processes::parse)
                 .flatMap(Optional::stream)
-                .findFirst();
+                .min(Comparator.comparingLong(SystemUnderTest.Process::startTicks)
+                        .thenComparingLong(SystemUnderTest.Process::pid));
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.Shell.Result;
 import dev.faultline.harness.cluster.ShellException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,5 +49,12 @@ class ProcessesOnNodeTest {
     @Test
     void a_node_that_could_not_be_asked_is_not_one_without_the_process() {
         assertThatThrownBy(() -> etcdWhere(new Shell.Result(124, "", ""))).isInstanceOf(ShellException.class);
+    }
+
+    @Test
+    void a_server_is_not_mistaken_for_one_of_its_name_that_it_has_started() {
+        String between = " (etcd) S" + " 1".repeat(18) + " ";
+        String newestFirst = "1765" + between + "9000\n80" + between + "300\n";
+        assertThat(etcdWhere(new Shell.Result(0, newestFirst, ""))).contains(new SystemUnderTest.Process(80, 300));
     }
 }

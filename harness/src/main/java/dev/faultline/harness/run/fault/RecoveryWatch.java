@@ -5,6 +5,7 @@ import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,14 +68,18 @@ final class RecoveryWatch {
      */
     Recovery recover(@Nullable Long healedAt, Duration patience) {
         long from = healedAt != null ? healedAt : field.clock().nanos() - origin;
-        boolean healed = Await.until(
-                        field.clock(), patience, PACE, () -> hurry || restore().isEmpty())
-                && restore().isEmpty();
+        List<String> left = new ArrayList<>();
+        Await.until(field.clock(), patience, PACE, () -> {
+            left.clear();
+            left.addAll(restore());
+            return hurry || left.isEmpty();
+        });
+        boolean healed = left.isEmpty();
         boolean known = recoveredAt != null;
         looks = 0;
         boolean recovered = healed && await(patience);
         String seen = looks == 1 && !known ? Recovery.AT_FIRST_LOOK : "seen";
-        String detail = recovered ? seen : healed ? amiss : "still in force: " + String.join("; ", restore());
+        String detail = recovered ? seen : healed ? amiss : "still in force: " + String.join("; ", left);
         return new Recovery(from, recovered ? recoveredAt : null, field.system().recoveryCriterion(), detail);
     }
 
