@@ -13,6 +13,7 @@ import io.nats.client.KeyValueOptions;
 import io.nats.client.PublishOptions;
 import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.KeyValueEntry;
+import io.nats.client.api.ServerInfo;
 import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
 import java.util.Set;
@@ -30,7 +31,7 @@ final class NatsRegisters implements VersionedRegisters {
 
     private static final String BUCKET = "registers";
     private static final String SUBJECTS = "$KV." + BUCKET + ".";
-    private static final String BARRIER = "barrier";
+    private static final int READS_MAX = 50;
 
     /** "Wrong last sequence": the key has another revision, or a write to it is under way. */
     private static final Set<Integer> OTHER_REVISION = Set.of(10071, 10164);
@@ -42,10 +43,15 @@ final class NatsRegisters implements VersionedRegisters {
     /** Whether a write can be made to depend on another key, as from 2.11 on. */
     private final boolean comparesOtherKeys;
 
+    /** What this client writes to confirm a read: its own, so that readers are not in each other's way. */
+    private final String barrier;
+
     /** Closes the connection when the bucket is not to be had. */
     NatsRegisters(NatsConnection connection, Options options) throws IOException {
         this.connection = connection;
         this.comparesOtherKeys = !Nats.isDebians(options);
+        ServerInfo server = connection.driver.getServerInfo();
+        this.barrier = "barrier-" + server.getServerName() + "-" + server.getClientId();
         this.confirms = options.get(READS.name()).equals("quorum");
         try {
             this.bucket = connection.driver.keyValue(
@@ -75,13 +81,15 @@ final class NatsRegisters implements VersionedRegisters {
     @Override
     public @Nullable Long read(String key) throws Exception {
         if (confirms && !comparesOtherKeys) {
-            write(BARRIER, 0);
+            write(barrier, 0);
         }
-        Held held = held(key);
-        if (confirms && comparesOtherKeys && !isStill(key, held == null ? 0 : held.version())) {
-            throw new DefiniteFailure("written since it was read");
+        for (int attempt = 0; attempt < READS_MAX; attempt++) {
+            Held held = held(key);
+            if (!confirms || !comparesOtherKeys || isStill(key, held == null ? 0 : held.version())) {
+                return held == null ? null : held.value();
+            }
         }
-        return held == null ? null : held.value();
+        throw new DefiniteFailure("written each time since it was read");
     }
 
     /** A write alone would not tell that the leader who took it is the one who answered the read. */
@@ -91,7 +99,7 @@ final class NatsRegisters implements VersionedRegisters {
                 .expectedLastSubjectSequence(revision)
                 .expectedLastSubjectSequenceSubject(SUBJECTS + key)
                 .build();
-        return hadRevision(() -> stream.publish(SUBJECTS + BARRIER, NatsConnection.bytes(0), unchanged));
+        return hadRevision(() -> stream.publish(SUBJECTS + barrier, NatsConnection.bytes(0), unchanged));
     }
 
     @Override
