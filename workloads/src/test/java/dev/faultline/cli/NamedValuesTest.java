@@ -103,6 +103,9 @@ class NamedValuesTest {
         if (named.command().equals("report")) {
             typed.add("latest");
         }
+        if (named.command().equals("compare")) {
+            typed.add("single-leader,leaderless");
+        }
         Object made = Main.commands()
                 .parseArgs(typed.toArray(String[]::new))
                 .subcommand()

@@ -113,12 +113,19 @@ class NatsClientsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, leader, true", "1, 0, leader, false", "0, 1, leader, false", "0, 0, name, false"})
+    @CsvSource({
+        "0, 0, 0, leader, true",
+        "0, 1, 0, leader, false",
+        "0, 0, 1, leader, false",
+        "0, 0, 0, name, false",
+        "1, 0, 0, leader, false"
+    })
     void a_queue_is_empty_when_a_leader_has_nothing_waiting_and_nothing_out(
-            int waiting, int out, String told, boolean empty) throws Exception {
+            int undelivered, int waiting, int out, String told, boolean empty) throws Exception {
         answer = """
-                {"stream_name": "q", "name": "workers", "created": "2026-01-01T00:00:00Z", "config": {}, "delivered": {}, "ack_floor": {},
-                 "num_pending": %d, "num_ack_pending": %d, "cluster": {"%s": "n1"}}""".formatted(waiting, out, told);
+                {"stream_name": "q", "name": "workers", "created": "2026-01-01T00:00:00Z", "config": {"name": "q"}, "delivered": {}, "ack_floor": {},
+                 "state": {"messages": %d, "last_seq": 1},
+                 "num_pending": %d, "num_ack_pending": %d, "cluster": {"%s": "n1"}}""".formatted(undelivered, waiting, out, told);
         try (BrokerQueues queues = nats.queues(node, options, TIMEOUT)) {
             assertThat(queues.isEmpty("q")).isEqualTo(empty);
         }

@@ -72,6 +72,10 @@ final class RecoveryWatch {
         Await.until(field.clock(), patience, PACE, () -> {
             left.clear();
             left.addAll(restore());
+            // A second look confirms the first. It takes virtual time too, which stored replays count on.
+            if (left.isEmpty() && !hurry) {
+                left.addAll(restore());
+            }
             return hurry || left.isEmpty();
         });
         boolean healed = left.isEmpty();
