@@ -14,6 +14,10 @@
   <name>Faultline standard workloads</name>
   <description>The standard workloads, and the clients that need no product driver.</description>
 
+  <properties>
+    <faultline.testJvms>2</faultline.testJvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>

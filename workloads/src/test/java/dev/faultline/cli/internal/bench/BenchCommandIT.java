@@ -15,8 +15,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
-class BenchCommandTest {
+@Isolated
+class BenchCommandIT {
     @TempDir
     Path folder;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
@@ -34,7 +35,8 @@ import org.opentest4j.TestAbortedException;
 @Timeout(300)
 @SuppressWarnings("try") // of clients that are closed
 @Execution(ExecutionMode.CONCURRENT)
-class ExampleClientsTest {
+@Isolated
+class ExampleClientsIT {
     private static final Path EXAMPLES = Path.of("src", "it", "clients");
 
     @TempDir

@@ -26,9 +26,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
-class SearchedRunsTest {
+@Isolated
+class SearchedRunsIT {
     private static final List<String> WORDS = List.of(
             "--system=single-leader",
             "--nodes=3",

@@ -24,9 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A small trial: every seeded bug and twelve correct configurations, or a sample of both at a reduced scale. */
-class TrialCommandTest {
+@Isolated
+class TrialCommandIT {
     /** The first seed that finds each of these bugs. Seed 1 finds the others. */
     private static final Map<String, Integer> KNOWN_SEEDS = Map.of(
             "membership-changed-by-two", 13,

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One test with one seed has one history, whoever asks for it: a suite, the command line, a sweep, a replay. */
 @ChaosTest(
@@ -28,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
         options = "reads=local",
         expect = "invalid",
         seed = 3)
-class SameByAnyRouteTest {
+@Isolated
+class SameByAnyRouteIT {
     private static final List<String> SAME = List.of(
             "--system=single-leader",
             "--workload=register",

@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Many seeds of which some are not as they should be, and what is printed of them. */
-class ManyRunsTest {
+@Isolated
+class ManyRunsIT {
     private static final int SEEDS = 4;
 
     @TempDir
