@@ -1,9 +1,11 @@
 package dev.faultline.nodeimage.provision;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
- * The machine cannot be made ready. The message is one line for the user: what is missing, and what to run.
+ * The machine cannot be made ready. The message's first line tells the user what is missing and what to run. If a
+ * command failed, its last lines follow, indented.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
@@ -18,7 +20,7 @@ public final class ProvisioningException extends RuntimeException {
     }
 
     ProvisioningException(String message, List<String> output) {
-        super(message);
+        super(message + output.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
         this.output = List.copyOf(output);
     }
 

@@ -220,7 +220,7 @@ class ImagesTest {
                         ProvisioningException.class,
                         e -> assertThat(e.output()).containsExactly("Step 1", "E: Unable to locate package etcd"))
                 .hasMessageStartingWith("building faultline/node:")
-                .hasMessageEndingWith("exited with code 100");
+                .hasMessageEndingWith("exited with code 100\n  Step 1\n  E: Unable to locate package etcd");
     }
 
     @Test
