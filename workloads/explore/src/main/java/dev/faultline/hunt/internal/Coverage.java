@@ -95,13 +95,16 @@ public final class Coverage {
     }
 
     private String summary() {
-        return String.format(
-                Locale.ROOT,
-                "no violation in %,d conclusive rounds of %,d, with %,d successful operations and %,d proved faults",
-                total.conclusive(),
-                total.rounds(),
-                total.ok(),
-                faultsProved());
+        return "no violation in %s of %s, with %s and %s"
+                .formatted(
+                        counted(total.conclusive(), "conclusive round"),
+                        String.format(Locale.ROOT, "%,d", total.rounds()),
+                        counted(total.ok(), "successful operation"),
+                        counted(faultsProved(), "proved fault"));
+    }
+
+    private static String counted(long number, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
     }
 
     /** Why the absence of a violation means too little; empty if the hunt may pass. */
@@ -127,11 +130,11 @@ public final class Coverage {
         add(lines, "workloads without a conclusive round", names(workloads, tally -> tally.conclusive() == 0));
         add(
                 lines,
-                "styles of fault injection without a conclusive" + " round",
+                "styles of fault injection without a conclusive round",
                 names(styles, tally -> tally.conclusive() == 0));
         add(
                 lines,
-                "faults that were not proved to take effect in a conclusive" + " round",
+                "faults that were not proved to take effect in a conclusive round",
                 names(faults, count -> count == 0));
         if (missedFailovers > 0) {
             long rounds = styles.getOrDefault(Style.FAILOVER.word(), Tally.NONE).rounds();
