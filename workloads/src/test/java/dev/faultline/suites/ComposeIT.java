@@ -121,6 +121,7 @@ class ComposeIT {
     }
 
     @ParameterizedTest
+    @Nightly
     @CsvSource({"FSYNC=always, valid", "FSYNC=no, invalid"})
     void redis_loses_with_the_power_what_it_did_not_sync(String variable, String verdict)
             throws IOException, InterruptedException {

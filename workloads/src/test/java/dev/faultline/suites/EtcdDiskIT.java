@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** etcd syncs what it acknowledges: it survives disks that lose all else, and none that lie about it. */
 @ExtendWith(Containers.class)
-@OfSystem("etcd")
+@OfSystem(value = "etcd", slow = true)
 class EtcdDiskIT {
     private static final String LYING = "src/test/resources/dev/faultline/suites/lying-disks.json";
 

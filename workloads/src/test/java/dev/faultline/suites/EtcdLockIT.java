@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lock by lease of etcd does not exclude holders that stall; fencing tokens keep what they do apart, for the same seed. */
 @ExtendWith(Containers.class)
-@OfSystem("etcd")
+@OfSystem(value = "etcd", slow = true)
 class EtcdLockIT {
 
     @TempDir

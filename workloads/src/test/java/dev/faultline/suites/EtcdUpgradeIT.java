@@ -7,18 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd's registers stay linearizable while the cluster changes from one version to the next, node by node and on its data. */
 @ExtendWith(Containers.class)
 @OfSystem("etcd")
-@EnabledIfSystemProperty(
-        named = "faultline.shapes",
-        matches = "all",
-        disabledReason =
-                "it compiles two releases of etcd, which takes minutes: run at night, or with -Dfaultline.shapes=all")
+@Nightly
 class EtcdUpgradeIT {
     private static final String FIVE = "3.5.36";
     private static final String SIX = "3.6.17";

@@ -13,7 +13,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code faultline-host} does to a host, one command after the other, where something goes wrong between them. */
 @ExtendWith(Containers.class)
 class HostScriptIT {
-    private static final String AT_NIGHT = "it installs systemd: run at night, or with -Dfaultline.shapes=all";
     private static final String NAME = "lent-alone-" + ProcessHandle.current().pid();
 
     /** One process that ends as soon as it is asked to, and one that still writes what it has, as long as it is held up: each says so. */
@@ -207,7 +205,7 @@ class HostScriptIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void so_it_is_for_a_unit_with_kill_mode_process(@TempDir Path folder) throws Exception {
         lendWithSystemd(folder);
         noProcessOutlivesAKillOrTheRun();
@@ -230,7 +228,7 @@ class HostScriptIT {
 
     /** It has the owner's data open, so it may neither be killed nor serve the run. */
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_run_does_not_begin_while_a_process_that_the_stopped_unit_left_has_the_owners_data(@TempDir Path folder)
             throws Exception {
         lendWithSystemd(folder);

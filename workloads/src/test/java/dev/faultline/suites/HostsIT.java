@@ -12,7 +12,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @ExtendWith(Containers.class)
 @Isolated("the hosts of a JVM have one name")
 class HostsIT {
-    private static final String AT_NIGHT = "it takes minutes: run at night, or with -Dfaultline.shapes=all";
 
     private static final String CUT = """
         {"version": 1, "faults": [
@@ -67,7 +65,7 @@ class HostsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void they_heal_by_themselves_and_have_every_fault_proved_while_nobody_is_kept_from_ssh() throws Exception {
         String before = hosts.state();
         hosts.visitEachOther();
@@ -90,19 +88,19 @@ class HostsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_user_who_becomes_root_by_sudo_lends_them_as_root_does() throws Exception {
         areLent(LentHosts::ofUser);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_unit_of_systemd_has_every_fault_and_is_given_back_as_it_was() throws Exception {
         areLent(LentHosts::ofUnits);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_kill_reaches_the_server_below_a_supervisor_whose_unit_has_kill_mode_process() throws Exception {
         String said = areLent(LentHosts::ofSupervisedUnits);
 
@@ -150,7 +148,7 @@ class HostsIT {
 
     /** A laptop that was closed goes on where it was: with clients that write. */
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_harness_that_slept_longer_than_hosts_wait_writes_to_nobodys_data() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("slept"), hosts.options("--time-limit=70"));
@@ -167,7 +165,7 @@ class HostsIT {
 
     /** The others still have the data of the run then, and are members of the same cluster. */
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void a_host_that_is_started_anew_in_mid_run_gets_nothing_of_the_run() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("restarted"), hosts.options("--time-limit=25"));

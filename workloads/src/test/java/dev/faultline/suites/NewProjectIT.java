@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What {@code ./faultline init --java} makes, built by plain Maven as it is. */
 @ExtendWith(Containers.class)
+@Nightly
 class NewProjectIT {
     private static final Path TARGET = Path.of("target", "it").toAbsolutePath();
 

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,10 +31,7 @@ class OwnSystemProjectIT {
     Path folder;
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "faultline.shapes",
-            matches = "all",
-            disabledReason = "it takes minutes: run at night, or with -Dfaultline.shapes=all")
+    @Nightly
     void what_it_loses_is_found_and_reads_of_any_replica_are_found_stale() throws Exception {
         Files.writeString(folder.resolve("Dockerfile"), SERVER.formatted(base()));
 

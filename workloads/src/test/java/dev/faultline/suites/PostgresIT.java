@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL keeps what it promises at each isolation level, killed or not, and what it does not promise is found missing. */
 @ExtendWith(Containers.class)
-@OfSystem("postgres")
+@OfSystem(value = "postgres", slow = true)
 class PostgresIT {
 
     @TempDir

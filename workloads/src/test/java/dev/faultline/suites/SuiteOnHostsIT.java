@@ -34,6 +34,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 /** A suite for an image, on hosts that somebody names who starts it: what runs there is on trial in the image's place. */
 @ExtendWith(Containers.class)
+@Nightly
 @Isolated("its system properties would send other suites to its hosts")
 @ChaosTest(
         workload = Register.class,

@@ -19,10 +19,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@EnabledIfSystemProperty(
+        named = "faultline.shapes",
+        matches = "all",
+        disabledReason = "it is slow: run verify -Dfaultline.shapes=all")
 class KilledClusterIT {
     private static final int NODES = 3;
     private static final Command READ = Command.once(new SetOperation.Read(SetWriter.SET));
@@ -30,7 +35,7 @@ class KilledClusterIT {
     @TempDir
     Path directory;
 
-    /** Few changes to a snapshot, so that some are taken, and installed on a node that was down. At night there are more kills. */
+    /** Few changes to a snapshot, so that some are taken, and installed on a node that was down. */
     @ParameterizedTest
     @CsvSource({"single-leader, snapshot-entries=200", "leaderless, snapshot-changes=200"})
     void no_acknowledged_write_is_lost_when_nodes_are_killed_in_the_middle_of_writes(String program, String option)
