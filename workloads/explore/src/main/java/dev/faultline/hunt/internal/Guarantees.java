@@ -46,9 +46,6 @@ public record Guarantees(
     private static final List<String> DEFAULT_FAULTS =
             List.of("kill", "pause", "partition", "slow", "loss", "connection");
 
-    /** A user who sets this option of a workload names the guarantee that the workload is to check. */
-    private static final String CONSISTENCY = "consistency";
-
     /**
      * Resolves the names against a system and a provider.
      *
@@ -94,7 +91,7 @@ public record Guarantees(
 
     private static boolean isClaimed(SystemUnderTest system, Check check) {
         Options resolved = Allowed.options(check.options(), system, check.workload());
-        return check.options().containsKey(CONSISTENCY) || check.workload().isGuaranteedBy(system, resolved);
+        return check.isNamed() || check.workload().isGuaranteedBy(system, resolved);
     }
 
     /** The options that the system or this workload declares, if it allows their values. */

@@ -29,6 +29,9 @@ final class Planner {
 
     private static final int MAIN_WEIGHT = 4;
 
+    /** The guarantee that the user has named matters most, so its workloads get this many times their usual share. */
+    private static final int NAMED_FACTOR = 4;
+
     /** Some draws are rejected, such as a pair of faults that cannot overlap. */
     private static final int DRAWS_MAX = 20;
 
@@ -101,7 +104,8 @@ final class Planner {
 
     /** The inverse of a workload's weight. Each inconclusive round halves its share. */
     private double stride(Check check) {
-        return (double) (1 << lessons.setbacks(check.name())) / (isMain(check) ? MAIN_WEIGHT : 1);
+        int weight = (isMain(check) ? MAIN_WEIGHT : 1) * (check.isNamed() ? NAMED_FACTOR : 1);
+        return (double) (1 << lessons.setbacks(check.name())) / weight;
     }
 
     /** How much of its share a style has had, above all with this workload. */

@@ -48,6 +48,11 @@ public record Scope(
         String name() {
             return workload.name();
         }
+
+        /** Whether the user has named the guarantee that this workload checks, by its option {@code consistency}. */
+        boolean isNamed() {
+            return options.containsKey("consistency");
+        }
     }
 
     /**

@@ -80,6 +80,14 @@ class PlannerTest {
     }
 
     @Test
+    void the_workload_of_a_named_guarantee_comes_first_and_gets_most_rounds() {
+        Scope scope = Hunts.scope(List.of(), Map.of("consistency", "snapshot-isolation"), List.of());
+        List<String> workloads = values(plan(scope, 1), "--workload");
+        assertThat(workloads).startsWith("append").contains("register");
+        assertThat(workloads).filteredOn("append"::equals).hasSizeGreaterThan(ROUNDS / 2);
+    }
+
+    @Test
     void no_round_leaves_the_allowed_faults_or_changes_an_option_of_the_user() {
         Scope scope = Hunts.scope(List.of("bank"), Map.of("accounts", "77"), List.of("pause", "loss"));
         List<List<String>> rounds = plan(scope, 1);
