@@ -162,7 +162,7 @@ public interface Workload<S extends Service> {
 
     /**
      * The functions that a node can complete while the cluster is unavailable, such as a poll that returns nothing. Their
-     * success does not count as progress during a fault. Default: none.
+     * success does not count as progress during a fault, or as service in any metric. Default: none.
      */
     default Set<String> servedLocally() {
         return Set.of();

@@ -11,6 +11,7 @@ import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.VerdictRecord;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,11 +101,14 @@ public final class ChaosRunAssert extends AbstractAssert<ChaosRunAssert, ChaosRu
 
     /**
      * During each fault some operation began and succeeded on a node that was left in a connected majority; a fault that left none,
-     * alone or together with others, is exempt.
+     * alone or together with others, is exempt. Operations that can succeed during an outage, such as a watcher's polls, do
+     * not count.
      */
     public ChaosRunAssert succeededDuringEachFault() {
         List<Window> windows = injected();
-        History history = actual.history();
+        List<String> local =
+                Files.exists(actual.folder().metrics()) ? actual.metrics().servedLocally() : List.of();
+        History history = Vacuity.without(Set.copyOf(local), actual.history());
         for (Window window : windows) {
             if (window.timeline().stream()
                             .noneMatch(segment -> segment.majority().isEmpty())

@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,21 +55,34 @@ public record Measurement(
     }
 
     public MetricsRecord of(History history, FaultsRecord faults, Conditions conditions) {
-        CallTable calls =
-                CallTable.of(history, reads, answers, conditions.slowAfter().toNanos(), conditions.limit());
+        return of(history, history, faults, conditions);
+    }
+
+    /**
+     * @param service the history without the functions that can succeed during an outage. Their failures are left out of ratios of
+     *     time too, because those ratios would otherwise be too low
+     */
+    public MetricsRecord of(History history, History service, FaultsRecord faults, Conditions conditions) {
+        CallTable calls = calls(service, conditions);
         ClientTime time = new ClientTime(calls, conditions.clients(), conditions.limit());
-        List<FaultFigures> figures = figures(history, calls, time, faults.faults());
+        List<FaultFigures> figures = figures(service, calls, time, faults.faults());
+        Set<String> local = functions(history);
+        local.removeAll(functions(service));
+        CallTable sent = local.isEmpty() ? calls : calls(history, conditions);
+        ClientTime sentTime = local.isEmpty() ? time : new ClientTime(sent, conditions.clients(), conditions.limit());
         ByTime<Window> inForce = ByTime.ofFaults(faults.faults());
         Predicate<Operation> inside = o -> inForce.at(o.invokedAt()).findAny().isPresent();
         return new MetricsRecord(
                 byFunction(history),
                 new TreeMap<>(Map.of(
-                        MetricsRecord.ALL, latencies(history, o -> true),
-                        MetricsRecord.READS, latencies(history, o -> reads.contains(o.function())),
-                        MetricsRecord.MUTATIONS, latencies(history, o -> !reads.contains(o.function())),
-                        MetricsRecord.INSIDE_FAULTS, latencies(history, inside),
-                        MetricsRecord.OUTSIDE_FAULTS, latencies(history, inside.negate()))),
-                calls.count(call -> true),
+                        MetricsRecord.ALL, latencies(service, o -> true),
+                        MetricsRecord.READS, latencies(service, o -> reads.contains(o.function())),
+                        MetricsRecord.MUTATIONS, latencies(service, o -> !reads.contains(o.function())),
+                        MetricsRecord.INSIDE_FAULTS, latencies(service, inside),
+                        MetricsRecord.OUTSIDE_FAULTS, latencies(service, inside.negate()))),
+                sent.count(call -> local.isEmpty()
+                        || !sent.reply(call).serves()
+                        || !local.contains(sent.operation(call).function())),
                 figures,
                 recoverySeconds(faults.recovery(), figures),
                 List.of(),
@@ -77,7 +92,16 @@ public record Measurement(
                 List.of(),
                 null,
                 Availability.of(calls, time, conditions, inForce),
-                Delivery.of(calls, time, conditions, Episode.of(faults.faults()), figures));
+                Delivery.of(sent, sentTime, conditions, Episode.of(faults.faults()), figures),
+                List.copyOf(local));
+    }
+
+    private CallTable calls(History history, Conditions conditions) {
+        return CallTable.of(history, reads, answers, conditions.slowAfter().toNanos(), conditions.limit());
+    }
+
+    private static Set<String> functions(History history) {
+        return history.operations().stream().map(Operation::function).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** A system that was well when it was first asked had recovered by when all its nodes served again, if they were seen to. */
@@ -128,7 +152,7 @@ public record Measurement(
 
     private static Map<String, Map<String, Double>> byFunction(History history) {
         Map<String, Map<String, Double>> functions = new TreeMap<>();
-        history.operations().stream().map(Operation::function).distinct().forEach(function -> {
+        functions(history).forEach(function -> {
             Map<String, Double> row = latencies(history, o -> o.function().equals(function));
             if (!row.isEmpty()) {
                 functions.put(function, row);

@@ -161,8 +161,9 @@ public final class Judge {
     private Optional<Earlier> cutWindow(RunFolder folder, TestRecord test, FaultsRecord faults) {
         try {
             Files.deleteIfExists(folder.window().history());
+            ProgressRule rule = progress(test, faults);
             return test.objectives().isEmpty()
-                    ? new HistoryWindow(workload.checker(options), faults, progress(test, faults)::served)
+                    ? new HistoryWindow(workload.checker(options), faults, part -> rule.served(service(part)))
                             .cut(folder, windowBytes)
                     : Optional.empty();
         } catch (HistoryFormatException e) {
@@ -188,16 +189,22 @@ public final class Judge {
                 system.slowAfter(),
                 levels,
                 () -> lines(folder.nodeMetrics(), NodeSample.class));
+        History service = service(history);
         return measurement(folder, checked, history, models)
-                .of(history, faults, conditions)
+                .of(history, service, faults, conditions)
                 .with(Elections.of(events, faults.faults()))
                 .with(
-                        new Partitions(answers, levels).of(history, faults.faults(), events),
+                        new Partitions(answers, levels).of(service, faults.faults(), events),
                         new LevelComparison(workload.reads(), answers, levels, level -> models.of(level, levels))
-                                .of(history),
+                                .of(service),
                         workload instanceof SpreadsWork spreads
                                 ? Takeovers.of(test.nodes(), spreads.doneByNode(history), faults.faults(), events)
                                 : null);
+    }
+
+    /** The operations whose success shows that the cluster was available. */
+    private History service(History history) {
+        return Vacuity.without(workload.servedLocally(), history);
     }
 
     private Measurement measurement(RunFolder folder, Judgement checked, History history, SideModels models) {
@@ -263,7 +270,7 @@ public final class Judge {
         if (!asked && !workload.changesMembers()) {
             ProgressRule rule = progress(test, faults);
             Set<String> served = new HashSet<>(earlier.served());
-            served.addAll(rule.served(Vacuity.without(workload.servedLocally(), history)));
+            served.addAll(rule.served(service(history)));
             ofProgress = rule.causes(served);
         }
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));

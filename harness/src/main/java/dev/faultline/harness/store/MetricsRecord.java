@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param availability weighted by time; null where an older version wrote the file. The ratio of operations follows
  *     from {@code replies}
  * @param rate requested and achieved; null where no rate was requested, or an older version wrote the file
+ * @param servedLocally the functions of this run that can succeed during an outage, such as a poll. Only
+ *     {@code okLatencyMillis}, {@code rate} and the failures in {@code replies} include their operations
  */
 public record MetricsRecord(
         Map<String, Map<String, Double>> okLatencyMillis,
@@ -40,7 +42,8 @@ public record MetricsRecord(
         List<LevelFigures> levels,
         @Nullable LoadFigures load,
         @Nullable AvailabilityFigures availability,
-        @Nullable RateFigures rate) {
+        @Nullable RateFigures rate,
+        List<String> servedLocally) {
     public static final String ALL = "all";
     public static final String READS = "reads";
     public static final String MUTATIONS = "mutations";
@@ -56,6 +59,7 @@ public record MetricsRecord(
         reads = reads == null ? List.of() : List.copyOf(reads);
         partitions = partitions == null ? List.of() : List.copyOf(partitions);
         levels = levels == null ? List.of() : List.copyOf(levels);
+        servedLocally = servedLocally == null ? List.of() : List.copyOf(servedLocally);
     }
 
     /** Without availability and rate. */
@@ -84,7 +88,8 @@ public record MetricsRecord(
                 levels,
                 load,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** Of which nothing is known by side, level or node. */
@@ -165,7 +170,8 @@ public record MetricsRecord(
                 byLevel,
                 spread,
                 availability,
-                rate);
+                rate,
+                servedLocally);
     }
 
     /** What the sides of a partition were asked; null when that is not known. */

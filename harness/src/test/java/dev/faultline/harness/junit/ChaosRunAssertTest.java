@@ -222,7 +222,8 @@ class ChaosRunAssertTest {
                         List.of(),
                         null,
                         new AvailabilityFigures(1, new Uptime(99, 100), Map.of(), Map.of(), 0),
-                        null));
+                        null,
+                        List.of()));
         return run;
     }
 

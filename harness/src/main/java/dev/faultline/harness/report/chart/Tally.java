@@ -5,6 +5,7 @@ import dev.faultline.harness.internal.Quantiles;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * The run counted into the cells of its time axis, in two passes over the calls. A call counts where it ended. Everything that the
@@ -39,7 +40,9 @@ public final class Tally {
         Calls calls = run.calls();
         long timeout = run.timeoutNanos();
         this.axis = axis;
-        this.slowest = slowest(calls);
+        IntPredicate local = run.servedLocally();
+        IntPredicate served = call -> calls.outcome(call) == Outcome.OK && !local.test(call);
+        this.slowest = slowest(calls, served);
         this.scale = LogScale.upTo(slowest, timeout);
         int cells = axis.cells();
         latency = new int[LogScale.BINS][cells];
@@ -51,6 +54,9 @@ public final class Tally {
         boolean[] reading = calls.reading();
         for (int i = 0; i < calls.size(); i++) {
             Outcome outcome = calls.outcome(i);
+            if (outcome == Outcome.OK && local.test(i)) {
+                continue;
+            }
             long end = calls.overAt(i, timeout);
             int cell = axis.cellOf(end);
             totals[outcome.ordinal()]++;
@@ -65,7 +71,7 @@ public final class Tally {
                 case INFO -> unknown.add(end, took);
             }
         }
-        percentiles(calls);
+        percentiles(calls, served);
     }
 
     /** Calls that succeeded in a cell. */
@@ -73,10 +79,10 @@ public final class Tally {
         return reads[Outcome.OK.ordinal()][cell] + mutations[Outcome.OK.ordinal()][cell];
     }
 
-    private static long slowest(Calls calls) {
+    private static long slowest(Calls calls, IntPredicate served) {
         long slowest = 0;
         for (int i = 0; i < calls.size(); i++) {
-            if (calls.outcome(i) == Outcome.OK) {
+            if (served.test(i)) {
                 slowest = Math.max(slowest, calls.completedAt(i) - calls.invokedAt(i));
             }
         }
@@ -84,7 +90,7 @@ public final class Tally {
     }
 
     /** Exact: latencies sorted into one array by cell, then each cell's stretch by size. */
-    private void percentiles(Calls calls) {
+    private void percentiles(Calls calls, IntPredicate served) {
         int cells = axis.cells();
         int[] next = new int[cells + 1];
         for (int cell = 0; cell < cells; cell++) {
@@ -93,7 +99,7 @@ public final class Tally {
         int[] start = next.clone();
         long[] took = new long[next[cells]];
         for (int i = 0; i < calls.size(); i++) {
-            if (calls.outcome(i) == Outcome.OK) {
+            if (served.test(i)) {
                 took[next[axis.cellOf(calls.completedAt(i))]++] = calls.completedAt(i) - calls.invokedAt(i);
             }
         }

@@ -6,6 +6,7 @@ import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,11 @@ public record Impact(
         boolean[] reading = calls.reading();
         long[] acknowledged = new long[16];
         int n = 0;
+        IntPredicate local = run.servedLocally();
         for (int i = 0; i < calls.size(); i++) {
+            if (local.test(i)) {
+                continue;
+            }
             long asked = calls.invokedAt(i);
             boolean ok = calls.outcome(i) == Outcome.OK;
             boolean mutates = !reading[calls.function(i)];

@@ -7,6 +7,7 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +92,12 @@ public record RunData(
 
     public boolean invalid() {
         return verdict.verdict().equals("invalid");
+    }
+
+    /** Tests whether a call can succeed during an outage, as a watcher's poll can. Such a success shows no service. */
+    public IntPredicate servedLocally() {
+        List<String> functions = calls.functions();
+        return call -> metrics.servedLocally().contains(functions.get(calls.function(call)));
     }
 
     public long timeoutNanos() {

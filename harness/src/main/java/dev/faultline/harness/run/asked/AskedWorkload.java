@@ -146,6 +146,11 @@ public final class AskedWorkload<S extends Service> implements Workload<S> {
     }
 
     @Override
+    public Set<String> servedLocally() {
+        return workload.servedLocally();
+    }
+
+    @Override
     public boolean changesMembers() {
         return workload.changesMembers();
     }

@@ -75,6 +75,12 @@ public final class WatchOnce implements Workload<OneTimeWatches> {
         return Set.of("observe");
     }
 
+    /** A ZooKeeper server answers reads from its own data until it notices that it has lost its leader. */
+    @Override
+    public Set<String> servedLocally() {
+        return Set.of("observe");
+    }
+
     @Override
     public Checker checker(Options options) {
         return new OneTimeWatchChecker();
