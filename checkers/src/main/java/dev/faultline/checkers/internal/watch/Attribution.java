@@ -108,11 +108,13 @@ final class Attribution {
     }
 
     private void observe(Change seen) {
-        List<Change> known = log.at(seen.revision(), seen.key());
         Object value = seen.value();
         if (value != null) {
             observePut(seen, byPut.get(new Put(seen.key(), value)));
-        } else if (known.isEmpty()) {
+            return;
+        }
+        List<Change> known = log.at(seen.revision(), seen.key());
+        if (known.isEmpty()) {
             observeDelete(seen);
         } else if (known.get(0).value() != null) {
             conflict(seen, known.get(0));

@@ -1,6 +1,7 @@
 package dev.faultline.checkers.internal.watch;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +18,16 @@ final class ChangeLog {
     private final NavigableMap<Long, List<Change>> all = new TreeMap<>();
     private final Map<Object, NavigableMap<Long, List<Change>>> byKey = new HashMap<>();
 
+    /** By key, the sorted revisions for {@link #count}. A view of a tree would take linear time to count them. */
+    private final Map<@Nullable Object, long[]> revisions = new HashMap<>();
+
     void add(Change change) {
+        revisions.clear();
         all.computeIfAbsent(change.revision(), revision -> new ArrayList<>(1)).add(change);
         byKey.computeIfAbsent(change.key(), key -> new TreeMap<>()).put(change.revision(), List.of(change));
     }
 
-    NavigableMap<Long, List<Change>> of(@Nullable Object key) {
+    private NavigableMap<Long, List<Change>> of(@Nullable Object key) {
         return key == null ? all : byKey.getOrDefault(key, Collections.emptyNavigableMap());
     }
 
@@ -42,6 +47,14 @@ final class ChangeLog {
     Change last(long revision, Object key) {
         Map.Entry<Long, List<Change>> entry = of(key).floorEntry(revision);
         return entry == null ? null : entry.getValue().get(0);
+    }
+
+    /** The number of revisions up to and including this one that changed the key. */
+    int count(long revision, @Nullable Object key) {
+        long[] sorted = revisions.computeIfAbsent(
+                key, any -> of(key).keySet().stream().mapToLong(Long::longValue).toArray());
+        int found = Arrays.binarySearch(sorted, revision);
+        return found < 0 ? -found - 1 : found + 1;
     }
 
     Iterable<Object> keys() {

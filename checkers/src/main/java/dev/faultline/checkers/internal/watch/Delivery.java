@@ -144,8 +144,7 @@ final class Delivery {
     }
 
     private String gap(Change first, long last) {
-        int later =
-                log.of(watch.key).subMap(first.revision(), false, last, true).size();
+        int later = log.count(last, watch.key) - log.count(first.revision(), watch.key);
         return first.words()
                 + (compactions.contains(first.revision()) ? " (the store was compacted to that revision)" : "")
                 + (later == 0 ? "" : " and the changes of " + later + " later revision" + (later == 1 ? "" : "s"));

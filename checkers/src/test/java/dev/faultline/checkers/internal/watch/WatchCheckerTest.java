@@ -64,6 +64,8 @@ class WatchCheckerTest {
         [0 3]     | [0 :events [[2 0 10]]]                                            | "resumable" is broken
         [0 3]     | [0 :compacted 3]                                                  | "resumable" is broken
         [0 2]     | [0 :events [[2 0 10]]] [0 :progress 3]                            | "bookmarkable" is broken
+        [0 2]     | [0 :progress 4]                                                   | changes of 1 later revision
+        [nil 2]   | [0 :progress 5]                                                   | changes of 2 later revisions
         [0 2]     | [0 :events [[2 0 10] [3 0 11]]] [0 :progress 2]                   | "bookmarkable" is broken
         [1 2]     | [0 :events [[2 0 10]]]                                            | "only watched keys" is broken
         [1 4]     | [0 :events [[4 1 99]]]                                            | "only written data" is broken
