@@ -13,6 +13,7 @@ import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
+import io.nats.client.api.Replica;
 import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
@@ -100,17 +101,25 @@ final class NatsQueues implements BrokerQueues {
         StreamState stored = stream.getStreamState();
         ConsumerInfo consumer = connection.management().getConsumerInfo(queue, CONSUMER);
         // A consumer counts what is pending by its own server's replica of the stream, which may lag.
-        return isLed(stream.getClusterInfo())
-                && isLed(consumer.getClusterInfo())
+        return isFromLeader(stream.getClusterInfo())
+                && isFromLeader(consumer.getClusterInfo())
                 && (stored.getMsgCount() == 0
                         || consumer.getDelivered().getStreamSequence() >= stored.getLastSequence())
                 && consumer.getNumPending() == 0
                 && consumer.getNumAckPending() == 0;
     }
 
-    /** Of a group that has no leader any replica may tell, with no figures. */
-    static boolean isLed(@Nullable ClusterInfo group) {
-        return group != null && group.getLeader() != null;
+    /**
+     * Whether the leader sent this description of its group. A follower, which may lag, also answers during an election
+     * and in the first seconds of a stream. A server lists only the others as replicas, so a follower lists the leader.
+     */
+    static boolean isFromLeader(@Nullable ClusterInfo group) {
+        if (group == null || group.getLeader() == null) {
+            return false;
+        }
+        List<Replica> others = group.getReplicas();
+        return others == null
+                || others.stream().noneMatch(other -> other.getName().equals(group.getLeader()));
     }
 
     @Override

@@ -33,11 +33,13 @@ record NatsSets(NatsConnection connection) implements Sets {
     @Override
     public Collection<Long> read() throws Exception {
         StreamInfo stream = connection.management().getStreamInfo(STREAM, StreamInfoOptions.allSubjects());
-        if (!NatsQueues.isLed(stream.getClusterInfo())) {
-            throw new DefiniteFailure("the stream has no leader");
+        if (!NatsQueues.isFromLeader(stream.getClusterInfo())) {
+            throw new DefiniteFailure("the stream's leader did not answer");
         }
+        // Subjects come in sorted pages of 100,000, so an element that is added meanwhile makes the pages overlap.
         return stream.getStreamState().getSubjects().stream()
                 .map(subject -> Long.valueOf(subject.getName().substring(STREAM.length() + 1)))
+                .distinct()
                 .toList();
     }
 

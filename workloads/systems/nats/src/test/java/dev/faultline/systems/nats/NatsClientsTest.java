@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,9 @@ class NatsClientsTest {
 
     /** To the next requests: a payload, a status, or nothing for hanging up. */
     private volatile String answer = "{\"config\":{\"name\":\"KV_registers\"}}";
+
+    /** These answers are used once each, before {@link #answer}. */
+    private final Queue<String> firstAnswers = new ConcurrentLinkedQueue<>();
 
     NatsClientsTest() throws IOException {}
 
@@ -74,10 +79,10 @@ class NatsClientsTest {
     }
 
     private String reply(String to) {
-        return answer.startsWith("NATS/")
-                ? "HMSG %s %2$d %2$d\r\n%3$s\r\n\r\n\r\n".formatted(to, answer.length() + 4, answer)
-                : "MSG %s %d\r\n%s\r\n"
-                        .formatted(answer.startsWith("{") ? to : to + " " + ACK, answer.length(), answer);
+        String text = firstAnswers.isEmpty() ? answer : firstAnswers.remove();
+        return text.startsWith("NATS/")
+                ? "HMSG %s %2$d %2$d\r\n%3$s\r\n\r\n\r\n".formatted(to, text.length() + 4, text)
+                : "MSG %s %d\r\n%s\r\n".formatted(text.startsWith("{") ? to : to + " " + ACK, text.length(), text);
     }
 
     private static String error(int code, String description) {
@@ -128,6 +133,21 @@ class NatsClientsTest {
                  "num_pending": %d, "num_ack_pending": %d, "cluster": {"%s": "n1"}}""".formatted(undelivered, waiting, out, told);
         try (BrokerQueues queues = nats.queues(node, options, TIMEOUT)) {
             assertThat(queues.isEmpty("q")).isEqualTo(empty);
+        }
+    }
+
+    @Test
+    void a_set_is_read_only_from_the_leader_and_has_each_element_once() throws Exception {
+        String page = """
+                {"total": 2, "limit": 1, "offset": %d, "created": "2026-01-01T00:00:00Z", "config": {"name": "elements"},
+                 "state": {"subjects": {"elements.7": 1}}, "cluster": {"leader": "n1", "replicas": [{"name": "%s"}]}}""";
+        try (NatsSets set = new NatsSets(new NatsConnection(node, TIMEOUT))) {
+            answer = page.formatted(1, "n1");
+            assertThatThrownBy(set::read).isInstanceOf(DefiniteFailure.class);
+            firstAnswers.add(page.formatted(0, "n2"));
+            answer = page.formatted(1, "n2");
+            assertThat(set.read()).containsExactly(7L);
+            assertThat(published).as("the second read has two pages").hasSize(3);
         }
     }
 
