@@ -64,7 +64,13 @@ public final class KafkaClients implements MessageLogs.Offered, BrokerQueues.Off
 
     private ClientSettings prepared(Node node, Options options, Duration timeout) throws Exception {
         ClientSettings.requireConsistent(options);
-        ClientSettings settings = new ClientSettings(server.apply(node), SESSION_MILLIS, options, timeout);
+        InetSocketAddress first = server.apply(node);
+        // Without a route to the containers, their addresses would be unreachable or would belong to other hosts.
+        if (!first.getHostString().equals(node.address())) {
+            throw new IOException("kafka:// clients connect to the containers' addresses, but this machine reaches "
+                    + node + " only through a published port; see FAULTLINE_REACH");
+        }
+        ClientSettings settings = new ClientSettings(first, SESSION_MILLIS, options, timeout);
         MetadataResponse known = settings.questions().metadata();
         List<String> hosts =
                 known.brokers().stream().map(broker -> broker.host()).toList();
