@@ -3,6 +3,7 @@ package dev.faultline.harness.run.fault;
 import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.OtherFaults;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
+
+    /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
+    private final List<FaultWindow> ended = new ArrayList<>();
 
     /** An active fault and its view of the others. */
     private final class Member implements OtherFaults {
@@ -64,6 +68,19 @@ final class ActiveFaults {
 
     void remove(FaultWindow window) {
         members.removeIf(member -> member.window == window);
+        ended.add(window);
+    }
+
+    /** Whether the next fault starts a new group. Only the fault thread may call it. */
+    boolean isBetweenGroups() {
+        return members.isEmpty() && ended.isEmpty();
+    }
+
+    /** Ends the current group, and returns its faults in the order of their heals. */
+    List<FaultWindow> endGroup() {
+        List<FaultWindow> group = List.copyOf(ended);
+        ended.clear();
+        return group;
     }
 
     Optional<FaultWindow> find(int number) {
@@ -88,9 +105,14 @@ final class ActiveFaults {
         return members.stream().map(member -> member.window.fault).toList();
     }
 
-    /** The nodes whose process an active fault has stopped or may replace. */
+    /**
+     * The nodes whose process an active fault has stopped or may replace, and those of failed injections that are not
+     * yet undone. Only the fault thread may call it.
+     */
     Set<String> expectedDown() {
-        return faults().stream().flatMap(fault -> fault.restarted().stream()).collect(Collectors.toSet());
+        return Stream.concat(windows().stream(), ended.stream().filter(window -> window.healAttempts == 0))
+                .flatMap(window -> window.fault.restarted().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Why this fault cannot be injected now; empty if it can. */

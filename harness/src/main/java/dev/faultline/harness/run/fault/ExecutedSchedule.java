@@ -33,10 +33,10 @@ final class ExecutedSchedule {
     private final Map<Integer, Duration> lastJoined = new HashMap<>();
 
     private boolean overlaps;
+    private boolean saved;
 
     ExecutedSchedule(RunFolder folder) {
         this.file = new GrowingFile<>(folder.schedule(), ScheduleFile::write);
-        save();
     }
 
     /**
@@ -65,7 +65,7 @@ final class ExecutedSchedule {
             file.invalidate(); // its version changes
         }
         active.add(index);
-        save();
+        saved = false;
         return index;
     }
 
@@ -76,7 +76,7 @@ final class ExecutedSchedule {
         }
         active.remove(index);
         lastJoined.remove(index);
-        save();
+        saved = false;
     }
 
     /** A hold leaves out the time that the injection took, so it may be too short to show an overlap. */
@@ -108,7 +108,11 @@ final class ExecutedSchedule {
         file.finish();
     }
 
-    private void save() {
-        file.write(faults, groupStart);
+    /** Writes the file if it has changed. */
+    void save() {
+        if (!saved) {
+            file.write(faults, groupStart);
+            saved = true;
+        }
     }
 }

@@ -18,6 +18,8 @@ import dev.faultline.harness.net.Links;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,6 +191,19 @@ class OverlapTest {
     }
 
     @Test
+    void a_fault_is_healed_even_if_the_schedule_cannot_be_written() throws IOException {
+        plan(kill("n1"), isolate("n2"));
+        perform(1, 2);
+        Path file = new RunFolder(folder).schedule();
+        Files.delete(file);
+        Files.createDirectories(file.resolve("in the way"));
+        perform(-2, -1);
+        assertThat(cluster.network.inForce()).isEmpty();
+        assertThat(runs("n1")).isTrue();
+        assertThat(stored().incidents()).isNotEmpty().allMatch(incident -> incident.startsWith("cannot write "));
+    }
+
+    @Test
     void long_records_follow_a_fault_that_outlasts_many_others_and_the_schedule_changes_its_version() {
         List<Fault> all = new ArrayList<>();
         IntStream.rangeClosed(1, 30).forEach(number -> all.add(number == 21 ? kill("n1") : pause("n2")));
@@ -213,6 +228,7 @@ class OverlapTest {
         int first = schedule.begins(isolate("n1"), 0, Duration.ofSeconds(5));
         schedule.begins(isolate("n2"), Duration.ofSeconds(6).toNanos(), Duration.ofSeconds(5));
         schedule.ends(first, Duration.ofSeconds(5).toNanos());
+        schedule.save();
         assertThat(executed().get(0).end()).isEqualTo(Duration.ofMillis(6001));
     }
 }

@@ -1,0 +1,111 @@
+package dev.faultline.harness.run.fault;
+
+import dev.faultline.harness.fault.Watch;
+import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Recovery;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the faults of a run did, kept up to date in {@code faults.json} and {@code schedule.json}. */
+final class FaultRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(FaultRecords.class);
+
+    private final GrowingFile<FaultWindow> file;
+    private final ExecutedSchedule executed;
+    private final Watch watch;
+    private final long origin;
+    private final List<FaultWindow> windows = new CopyOnWriteArrayList<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final SegmentLog segments = new SegmentLog();
+
+    /** The index of the first window of the current or last group. Earlier windows no longer change. */
+    private int groupStart;
+
+    private @Nullable Recovery recovery;
+
+    FaultRecords(RunFolder folder, Watch watch, long origin) {
+        this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
+        this.executed = new ExecutedSchedule(folder);
+        this.watch = watch;
+        this.origin = origin;
+        save();
+    }
+
+    /** Every fault so far, in the order of injection. Any thread may read the list. */
+    List<FaultWindow> windows() {
+        return windows;
+    }
+
+    /** Adds a fault that is about to be injected, and saves the files. */
+    void begins(FaultWindow window, boolean startsGroup, List<String> nodes, int quorum) {
+        groupStart = startsGroup ? windows.size() : groupStart;
+        windows.add(window);
+        segments.begins(window.planned.name(), window.fault, nodes, quorum, window.injectStart);
+        Firing firing = window.firing;
+        long start = firing == null ? window.injectStart : firing.frozenAt().orElse(window.injectStart);
+        window.index = executed.begins(window.fault, start, window.planned.hold());
+        save();
+    }
+
+    /** Notes the end of a fault's hold. It writes nothing, so a file that cannot be written does not prevent the heal. */
+    void holdEnds(FaultWindow window, long at) {
+        executed.ends(window.index, window.injectEnd == null ? null : at - window.holdStart);
+    }
+
+    /** @param at when the heal was confirmed or given up */
+    void healEnds(FaultWindow window, long at) {
+        segments.ends(window.planned.name(), at);
+    }
+
+    void recovered(Recovery seen) {
+        recovery = seen;
+    }
+
+    /** Adds an incident, which makes the run unknown. */
+    void fail(String incident) {
+        failures.add(incident);
+    }
+
+    /**
+     * Saves the files after a step. If that fails, the run goes on, and what the files then lack makes it unknown.
+     *
+     * @param ending whether the run has come to its end, so that spare copies are removed
+     */
+    void saveAfterStep(boolean ending) {
+        try {
+            save();
+            if (ending) {
+                file.finish();
+                executed.finish();
+            }
+        } catch (RuntimeException e) {
+            LOG.error("the fault records could not be saved", e);
+            fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void save() {
+        file.write(windows, groupStart);
+        executed.save();
+    }
+
+    FaultsRecord record() {
+        return record(windows);
+    }
+
+    private FaultsRecord record(List<FaultWindow> some) {
+        return new FaultsRecord(
+                some.stream()
+                        .map(window -> window.record(origin).withSegments(segments.of(window.planned.name())))
+                        .toList(),
+                recovery,
+                Stream.concat(failures.stream(), watch.incidents().stream()).toList());
+    }
+}

@@ -1,0 +1,164 @@
+package dev.faultline.harness.run.fault;
+
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.Watch;
+import dev.faultline.harness.fault.internal.trigger.Triggers;
+import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ends faults: it measures each once more, heals and proves it, and waits for recovery after the last fault of a group. */
+final class Healer {
+    private static final Logger LOG = LoggerFactory.getLogger(Healer.class);
+    private static final int HEAL_ATTEMPTS = 5;
+    private static final Duration TO_HEAL = Duration.ofMinutes(2);
+    private static final Duration PACE = Duration.ofMillis(200);
+
+    private final Field field;
+    private final RunClock clock;
+    private final Duration patience;
+    private final List<String> plugIns;
+    private final Watch watch;
+    private final RecoveryWatch recoveryWatch;
+    private final ActiveFaults active;
+    private final Triggers triggers;
+    private final FaultRecords records;
+
+    /**
+     * @param patience how long to wait for recovery after a group
+     * @param plugIns the names of the plug-in kinds, whose evidence is checked for its times
+     */
+    Healer(
+            RunClock clock,
+            Duration patience,
+            List<String> plugIns,
+            Watch watch,
+            RecoveryWatch recoveryWatch,
+            ActiveFaults active,
+            Triggers triggers,
+            FaultRecords records) {
+        this.field = clock.field();
+        this.clock = clock;
+        this.patience = patience;
+        this.plugIns = plugIns;
+        this.watch = watch;
+        this.recoveryWatch = recoveryWatch;
+        this.active = active;
+        this.triggers = triggers;
+        this.records = records;
+    }
+
+    /**
+     * Heals and proves an active fault, and returns what the history says about the step.
+     *
+     * @param ending whether the run was stopped early, so that nothing is awaited but the heal itself
+     */
+    String heal(FaultWindow window, boolean ending) {
+        long holdEnd = clock.now() + (ending ? 0 : window.overlap);
+        triggers.heals(window.planned.number(), window.fault, () -> active.remove(window));
+        records.holdEnds(window, holdEnd);
+        Injection injection = window.injection;
+        try {
+            if (injection != null) {
+                injection.observe();
+            }
+        } catch (RuntimeException e) {
+            LOG.error("{}: could not be observed", window.planned.name(), e);
+            window.fail("could not be measured while it was active: " + e.getMessage());
+            window.unseen = true;
+        }
+        if (window.overlap > 0) {
+            clock.awaitTime(holdEnd, Duration.ofNanos(window.overlap));
+        }
+        window.healStart = clock.now();
+        if (injection != null || active.isEmpty()) {
+            undo(window);
+        }
+        records.healEnds(window, window.healEnd != null ? window.healEnd : clock.now());
+        recoveryWatch.reset();
+        prove(window);
+        window.injection = null; // else a run of days keeps all that each has measured with
+        triggers.healed();
+        if (active.isEmpty() && triggers.imminent().isEmpty()) {
+            endGroup(window, ending);
+        }
+        watch.check("after " + window.planned.name(), active.expectedDown());
+        return window.planned.name() + (window.healEnd != null ? " healed" : " not healed");
+    }
+
+    private void undo(FaultWindow window) {
+        Await.until(field.clock(), TO_HEAL, PACE, () -> tryHeal(window) || window.healAttempts >= HEAL_ATTEMPTS);
+        // At once: what becomes of the new processes while recovery is awaited was not asked for.
+        watch.restarted(window.fault.restarted(), "after " + window.planned.name());
+        if (window.fault.addsNodes()) {
+            watch.rewired();
+        }
+    }
+
+    /** Does what had to wait for the last heal of a group, and then waits for recovery. */
+    private void endGroup(FaultWindow last, boolean ending) {
+        List<FaultWindow> earlier =
+                active.endGroup().stream().filter(window -> window != last).toList();
+        // A failed injection is undone by restoring the whole cluster, which would have healed the other faults too.
+        earlier.stream().filter(window -> window.healAttempts == 0).forEach(this::undo);
+        if (!ending) {
+            earlier.stream().filter(window -> window.healEnd != null).forEach(this::awaitAnswers);
+        }
+        // A look takes its time too, as long as an election: a schedule's next fault would be late.
+        if (last.healEnd != null && !patience.isZero()) {
+            recoveryWatch.await(patience);
+        }
+    }
+
+    /** Nodes that were restarted during other faults must answer once those are healed. */
+    private void awaitAnswers(FaultWindow window) {
+        try {
+            new Revival(field.among(active.viewOfHealed(window))).awaitAnswers(window.fault.restarted());
+        } catch (RuntimeException e) {
+            records.fail("after " + window.planned.name() + " and the faults that overlapped it, " + e.getMessage());
+        }
+    }
+
+    private boolean tryHeal(FaultWindow window) {
+        window.healAttempts++;
+        try {
+            if (window.injection != null) {
+                window.injection.heal();
+            } else {
+                recoveryWatch.restoreOrThrow();
+            }
+            window.healEnd = clock.now();
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("{}: heal attempt {} failed", window.planned.name(), window.healAttempts, e);
+            window.fail("heal attempt " + window.healAttempts + " failed: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private void prove(FaultWindow window) {
+        if (window.injection == null || window.unseen) {
+            return;
+        }
+        try {
+            Evidence evidence = window.injection.evidence();
+            if (plugIns.contains(window.planned.kind())) {
+                window.requireWithin(evidence, clock.origin(), clock.now());
+            }
+            window.evidence = window.firing == null ? evidence : window.firing.explain(evidence, window.holdStart);
+            LOG.info(
+                    "{} {}: {}",
+                    window.planned.name(),
+                    evidence.proved() ? "proved" : "NOT proved",
+                    evidence.summary());
+        } catch (RuntimeException e) {
+            LOG.error("{}: could not be proved", window.planned.name(), e);
+            window.fail("could not be proved: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package dev.faultline.harness.run.fault;
+
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.Majority;
+import dev.faultline.harness.fault.OtherFaults;
+import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Watch;
+import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.fault.internal.trigger.Triggers;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the faults of a plan: it chooses their nodes, inspects the cluster, and injects them. */
+final class Injector {
+    private static final Logger LOG = LoggerFactory.getLogger(Injector.class);
+    private static final Duration TO_ELECT = Duration.ofSeconds(5);
+    private static final Duration LEADER_PACE = Duration.ofMillis(20);
+    private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final Field field;
+    private final RunClock clock;
+    private final FaultPlan plan;
+    private final IntUnaryOperator quorum;
+    private final Watch watch;
+    private final ActiveFaults active;
+    private final Triggers triggers;
+    private final FaultRecords records;
+    private volatile long loadEnd = Long.MAX_VALUE;
+
+    Injector(
+            RunClock clock,
+            FaultPlan plan,
+            IntUnaryOperator quorum,
+            Watch watch,
+            ActiveFaults active,
+            Triggers triggers,
+            FaultRecords records) {
+        this.field = clock.field();
+        this.clock = clock;
+        this.plan = plan;
+        this.quorum = quorum;
+        this.watch = watch;
+        this.active = active;
+        this.triggers = triggers;
+        this.records = records;
+    }
+
+    /** Notes when the load ends, and arms the triggers. */
+    void start(Duration timeLimit) {
+        loadEnd = timeLimit.toNanos();
+        if (!triggers.isEmpty()) {
+            triggers.start(loadEnd - endMargin());
+        }
+    }
+
+    /** Injects the fault with this number, and returns what the history says about the step. */
+    String inject(int number) {
+        return triggers.take(number)
+                .map(this::injectTriggered)
+                .orElseGet(() -> injectPlanned(plan.faults().get(number - 1)));
+    }
+
+    /** The wait from the end of an entry's injection to its heal; zero if it is not active. */
+    Duration untilHeal(PlanEntry entry) {
+        return active.find(entry.number())
+                .map(window -> clock.isRealTime() ? window.untilHeal : entry.hold())
+                .orElse(Duration.ZERO);
+    }
+
+    private String injectPlanned(PlanEntry planned) {
+        long asked = clock.now();
+        inspectBefore(planned, asked);
+        if (planned instanceof Scheduled scheduled) {
+            return injectScheduled(scheduled);
+        }
+        List<String> nodes = field.cluster().names();
+        String leader = leader();
+        if (planned instanceof Planned random) {
+            Optional<Planned> placed =
+                    new Placement(plan, nodes, leader, quorum.applyAsInt(nodes.size())).place(random, active.faults());
+            if (placed.isEmpty()) {
+                return planned.name() + " left out: the active faults leave no room for it";
+            }
+            planned = placed.get();
+        }
+        Fault fault = planned.resolve(nodes, leader);
+        if (clock.isRealTime() && missesLoad(asked)) {
+            return planned.name() + " left out: the load is about to end";
+        }
+        return begin(planned, fault, leader, null);
+    }
+
+    private String injectScheduled(Scheduled entry) {
+        AtomicReference<@Nullable String> leader = new AtomicReference<>(entry.needsLeader() ? null : leader());
+        clock.awaitTime(entry.at().toNanos(), FaultSchedule.AHEAD);
+        if (entry.needsLeader()) {
+            Await.until(field.clock(), TO_ELECT, LEADER_PACE, () -> {
+                leader.set(leader());
+                return leader.get() != null;
+            });
+        }
+        return begin(entry, entry.resolve(triggers.roles(leader.get(), null)), leader.get(), null);
+    }
+
+    /** Nothing is inspected first, since every moment adds to the latency. The heal is followed by the usual inspection. */
+    private String injectTriggered(Firing firing) {
+        Scheduled entry = firing.entry();
+        try {
+            return begin(entry, entry.fault(), firing.leader(), firing);
+        } finally {
+            triggers.injected(firing, active.find(entry.number()).map(any -> untilHeal(entry)));
+        }
+    }
+
+    private String begin(PlanEntry planned, Fault fault, @Nullable String leader, @Nullable Firing firing) {
+        List<String> nodes = field.cluster().names();
+        Optional<String> conflict = active.conflict(fault);
+        if (conflict.isPresent()) {
+            throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());
+        }
+        FaultWindow window = new FaultWindow(
+                planned,
+                fault,
+                leader == null ? List.of() : List.of(leader),
+                Majority.left(fault, nodes, quorum.applyAsInt(nodes.size())),
+                clock.now());
+        window.firing = firing;
+        window.untilHeal = planned.hold();
+        boolean startsGroup = active.isBetweenGroups();
+        OtherFaults others = active.add(window);
+        records.begins(window, startsGroup, nodes, quorum.applyAsInt(nodes.size()));
+        try {
+            Injection injection = field.among(others).inject(fault);
+            window.injection = injection;
+            window.measuredFor = injection.measuredFor().toNanos();
+            window.overlap = clock.isRealTime() ? window.measuredFor : 0;
+            window.holdStart = clock.now() - window.overlap;
+            // The first measurement is over, and the last is expected to take as long.
+            window.untilHeal = Duration.ofNanos(Math.max(0, planned.hold().toNanos() - 2 * window.overlap));
+            window.injectEnd = window.holdStart - injection.stoodInPart().toNanos();
+            if (planned instanceof Scheduled) {
+                triggers.started(firing == null ? planned.number() : firing.source(), fault, window.holdStart);
+            }
+        } catch (RuntimeException e) {
+            LOG.error("{}: {} could not be injected", planned.name(), fault.summary(), e);
+            window.fail("could not be injected: " + e.getMessage());
+        }
+        return planned.name() + " " + fault.summary();
+    }
+
+    /**
+     * Whether a random fault might take effect only after the load, which would make the run unknown through no fault of the system.
+     * On a busy machine injecting takes about as long as inspecting the cluster just did.
+     */
+    private boolean missesLoad(long asked) {
+        long now = clock.now();
+        return now + Math.max(now - asked, endMargin()) > loadEnd;
+    }
+
+    private long endMargin() {
+        return Math.min(FaultWindow.TOLERANCE_NANOS, loadEnd / 10);
+    }
+
+    /** A fault that follows another step closely does not wait for the network's inspection, which its heal makes up for. */
+    private void inspectBefore(PlanEntry planned, long now) {
+        List<FaultWindow> windows = records.windows();
+        boolean recent = false;
+        if (!windows.isEmpty()) {
+            Long healed = windows.get(windows.size() - 1).healEnd;
+            recent = healed == null || now - healed < RECENT_NANOS;
+        }
+        if (clock.isRealTime() && recent) {
+            watch.checkProcesses("before " + planned.name(), active.expectedDown());
+        } else {
+            watch.check("before " + planned.name(), active.expectedDown());
+        }
+    }
+
+    private @Nullable String leader() {
+        return field.system() instanceof HasLeader has
+                ? has.leader(field.cluster()).map(Object::toString).orElse(null)
+                : null;
+    }
+}
