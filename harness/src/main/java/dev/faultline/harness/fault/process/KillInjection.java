@@ -84,7 +84,7 @@ final class KillInjection implements Injection {
                         e -> successors.containsKey(e.getKey()) && !e.getValue().equals(successors.get(e.getKey())));
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
-        String outcome = field.others().active().isEmpty() ? " answers requests" : " is running";
+        String outcome = " " + Revival.outcome(field);
         victims.forEach((name, victim) -> {
             Process successor = successors.get(name);
             String next = successor == null ? "-" : Long.toString(successor.pid());

@@ -91,6 +91,11 @@ public final class Revival {
                 now - started.values().stream().min(Long::compare).orElse(now));
     }
 
+    /** What a restart has shown of the new process. Its answer is not awaited while another fault is active or due. */
+    public static String outcome(Field field) {
+        return field.others().active().isEmpty() && !field.others().isAnotherDue() ? "answers requests" : "is running";
+    }
+
     /**
      * Returns once the system answers on these nodes, where it was started earlier.
      *

@@ -8,16 +8,19 @@ import dev.faultline.harness.store.RunFolder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What was injected when, kept as {@code schedule.json}. Whole milliseconds, rounded up: in a run by this schedule nothing comes
- * earlier or is cut short. Two entries overlap in the file exactly if their faults overlapped in the run.
+ * earlier or is cut short. Two entries overlap in the file exactly if their faults overlapped in the run, and they
+ * end in the order in which their faults were healed.
  */
 final class ExecutedSchedule {
     private final GrowingFile<Scheduled> file;
@@ -29,8 +32,8 @@ final class ExecutedSchedule {
     /** The index at which the current group of overlapping faults starts. */
     private int groupStart;
 
-    /** For each active fault, the start of the last fault that was injected during it. */
-    private final Map<Integer, Duration> lastJoined = new HashMap<>();
+    /** For each active fault, the time in the file of the last injection or heal that happened during it. */
+    private final Map<Integer, Duration> lastStep = new HashMap<>();
 
     private boolean overlaps;
     private boolean saved;
@@ -51,8 +54,7 @@ final class ExecutedSchedule {
         Duration at = Collections.max(List.of(Durations.ceilToMillis(atNanos), previous));
         for (int earlier = groupStart; earlier < index; earlier++) {
             if (active.contains(earlier)) {
-                lastJoined.put(earlier, at);
-                setHold(earlier, faults.get(earlier).hold());
+                outlast(earlier, at);
             } else {
                 endBy(earlier, at);
             }
@@ -75,15 +77,21 @@ final class ExecutedSchedule {
             setHold(index, Durations.ceilToMillis(heldNanos));
         }
         active.remove(index);
-        lastJoined.remove(index);
+        lastStep.remove(index);
+        active.forEach(other -> outlast(other, faults.get(index).end()));
         saved = false;
     }
 
-    /** A hold leaves out the time that the injection took, so it may be too short to show an overlap. */
+    private void outlast(int index, Duration time) {
+        lastStep.merge(index, time, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        setHold(index, faults.get(index).hold());
+    }
+
+    /** A hold leaves out the time that the injection took, so it may be too short to reach the steps that happened during it. */
     private void setHold(int index, Duration hold) {
         Scheduled entry = faults.get(index);
-        Duration joined = lastJoined.get(index);
-        Duration least = joined == null ? hold : holdUntil(entry, joined.plusMillis(1));
+        Duration step = lastStep.get(index);
+        Duration least = step == null ? hold : holdUntil(entry, step.plusMillis(1));
         faults.set(index, holding(entry, Collections.max(List.of(hold, least))));
     }
 

@@ -42,7 +42,7 @@ public final class FaultProcess {
     private final FaultRecords records;
     private final Injector injector;
     private final Healer healer;
-    private boolean ending;
+    private volatile boolean ending;
 
     /** @param quorum of so many nodes, the smallest number that must go on serving */
     public FaultProcess(
@@ -103,6 +103,11 @@ public final class FaultProcess {
                 .map(window -> window.injection)
                 .filter(Objects::nonNull)
                 .forEach(Injection::hurry);
+    }
+
+    /** Whether the last step has begun, which is the recovery or the heal of everything. May be called from any thread. */
+    boolean isEnding() {
+        return ending;
     }
 
     /** Heals the active faults, the latest first, and then whatever else there is. */

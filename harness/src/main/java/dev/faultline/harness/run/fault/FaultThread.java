@@ -22,12 +22,15 @@ public final class FaultThread implements FaultInvoker {
         return faults;
     });
 
+    private volatile boolean used;
+
     public FaultThread(FaultProcess process) {
         this.process = process;
     }
 
     @Override
     public void invoke(Invocation invocation, Consumer<Completion> done) {
+        used = true;
         thread.execute(() -> done.accept(process.perform(invocation.function(), invocation.value())));
     }
 
@@ -40,9 +43,18 @@ public final class FaultThread implements FaultInvoker {
         }
     }
 
+    /** If an error has ended the run, this heals its faults. Removing the cluster would not undo an action on this machine. */
     @Override
     public void close() {
         process.disarm();
+        if (used && !thread.isShutdown() && !process.isEnding()) {
+            process.hurry();
+            try {
+                healAndFinish();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
         thread.shutdown();
     }
 }

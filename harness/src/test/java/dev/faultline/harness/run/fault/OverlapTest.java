@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.Overlaps;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
@@ -13,17 +15,23 @@ import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.network.Cut;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.fault.process.Pause;
+import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
+import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.time.Dice;
+import dev.faultline.harness.time.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -191,6 +199,28 @@ class OverlapTest {
     }
 
     @Test
+    void a_run_that_ends_with_an_error_heals_every_active_fault() {
+        plan(kill("n1"), isolate("n2"));
+        try (FaultThread thread = new FaultThread(faults)) {
+            thread.invoke(new Invocation(0, Context.FAULTS, 0, "inject", 1), done -> {});
+            thread.invoke(new Invocation(0, Context.FAULTS, 0, "inject", 2), done -> {});
+        }
+        assertThat(stored().faults()).hasSize(2).allMatch(window -> window.healEnd() != null);
+    }
+
+    @Test
+    void a_restart_that_is_not_awaited_because_another_fault_is_due_does_not_claim_an_answer() {
+        ActiveFaults active = new ActiveFaults(() -> List.of(isolate("n2")));
+        Scheduled kill = new Scheduled(1, kill("n1"), Duration.ZERO, Duration.ZERO);
+        OtherFaults others = active.add(new FaultWindow(kill, kill.fault(), List.of(), List.of(), 0));
+        cluster.system.answers = false;
+        Injection injection = cluster.field.among(others).inject(kill.fault());
+        injection.observe();
+        injection.heal();
+        assertThat(injection.evidence().summary()).endsWith("is running");
+    }
+
+    @Test
     void a_fault_is_healed_even_if_the_schedule_cannot_be_written() throws IOException {
         plan(kill("n1"), isolate("n2"));
         perform(1, 2);
@@ -230,5 +260,35 @@ class OverlapTest {
         schedule.ends(first, Duration.ofSeconds(5).toNanos());
         schedule.save();
         assertThat(executed().get(0).end()).isEqualTo(Duration.ofMillis(6001));
+    }
+
+    @Test
+    void the_executed_schedule_has_the_steps_in_their_order_however_long_each_injection_took() {
+        for (int seed = 0; seed < 20; seed++) {
+            Dice dice = new Seed(seed).dice();
+            ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder));
+            Map<Integer, Long> inEffectSince = new TreeMap<>();
+            List<Integer> steps = new ArrayList<>();
+            long now = 0;
+            while (steps.size() < 12 || !inEffectSince.isEmpty()) {
+                now += 10_000_000 + dice.below(500_000_000);
+                if (steps.size() < 12 && (inEffectSince.isEmpty() || dice.below(2) == 0)) {
+                    int index = schedule.begins(isolate("n1"), now, Duration.ofSeconds(1));
+                    now += dice.below(2_000_000_000);
+                    inEffectSince.put(index, now);
+                    steps.add(index + 1);
+                } else {
+                    int index = dice.oneOf(List.copyOf(inEffectSince.keySet()));
+                    schedule.ends(index, now - inEffectSince.remove(index));
+                    steps.add(-(index + 1));
+                }
+            }
+            schedule.save();
+            assertThat(FaultGroup.of(FaultPlan.scheduled(executed())).stream()
+                            .flatMap(group -> group.steps().stream())
+                            .map(step -> (step.heals() ? -1 : 1) * step.entry().number()))
+                    .as("seed " + seed)
+                    .containsExactlyElementsOf(steps);
+        }
     }
 }
