@@ -262,12 +262,16 @@ public final class Fields {
     /** @param others what {@link #OTHERS} stands for; null where it is not allowed */
     private List<String> nodes(Located list, String where, @Nullable List<String> others) {
         List<String> named = new ArrayList<>();
+        Set<String> seen = new TreeSet<>();
         List<Located> items = items(list, where);
         for (int i = 0; i < items.size(); i++) {
             String item = where + "[" + i + "]";
             String name = text(items.get(i), item);
             int at = items.get(i).line();
             requireName(name, others != null, at, item);
+            if (roles.contains(name) && !seen.add(name)) {
+                throw complaint(at, item, "\"" + name + "\" is listed twice, and stands for the same node both times");
+            }
             named.addAll(resolve(name, Objects.requireNonNullElse(others, List.of()), at, item));
         }
         return named;

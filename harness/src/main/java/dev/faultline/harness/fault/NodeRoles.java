@@ -46,6 +46,7 @@ public record NodeRoles(
 
     /**
      * The nodes that a name stands for. The follower is the first node that does not lead, preferably one without a fault.
+     * If active faults have left the cluster without a leader, it is the first node that they do not target.
      *
      * @param beside the other names in the same entry, whose nodes are not chosen as the follower
      * @throws IllegalArgumentException if there are none
@@ -56,7 +57,7 @@ public record NodeRoles(
             case LOGGER -> logger == null ? List.of() : List.of(logger);
             case FOLLOWER ->
                 nodes.stream()
-                        .filter(node -> includes(FOLLOWER, node))
+                        .filter(node -> leader == null ? isSpared(node) : includes(FOLLOWER, node))
                         .filter(node -> beside.stream().noneMatch(other -> isNamedBy(other, node)))
                         .sorted(Comparator.comparing(faulty::contains))
                         .limit(1)
@@ -68,6 +69,10 @@ public record NodeRoles(
                     needsLeader(name) && leader == null ? "no leader is known" : "no node is " + describe(name));
         }
         return found;
+    }
+
+    private boolean isSpared(String node) {
+        return !faulty.isEmpty() && !faulty.contains(node);
     }
 
     private boolean isNamedBy(String name, String node) {

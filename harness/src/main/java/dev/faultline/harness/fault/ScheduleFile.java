@@ -107,9 +107,21 @@ public final class ScheduleFile {
                         "must be less than the time limit of " + timeLimit.toMillis() + less + ", not "
                                 + next.at().toMillis());
             }
+            requireTimeForDelay(fields, next, timeLimit);
             faults.add(next);
         }
         return faults;
+    }
+
+    private static void requireTimeForDelay(Fields fields, Scheduled entry, Duration timeLimit) {
+        Duration left = timeLimit.minus(entry.at());
+        Duration delay = entry.trigger().map(Trigger::delay).orElse(Duration.ZERO);
+        if (delay.compareTo(left) >= 0) {
+            throw fields.wrong(
+                    "delayMillis",
+                    "must be less than the " + left.toMillis() + " ms from atMillis to the time limit, not "
+                            + delay.toMillis());
+        }
     }
 
     private static List<Scheduled> timed(List<Scheduled> faults) {

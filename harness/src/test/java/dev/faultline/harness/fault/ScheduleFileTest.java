@@ -272,6 +272,31 @@ class ScheduleFileTest {
         assertThat(faults).extracting(Scheduled::number).containsExactly(1, 2, 3);
     }
 
+    @Test
+    void a_partition_is_not_described_as_a_bridge_or_a_ring_if_its_sides_make_none() throws IOException {
+        List<Scheduled> faults = read("""
+            {"version": 1, "faults": [
+              {"kind": "partition", "shape": "bridge", "targets": ["n2"], "sides": [["n1"], ["n2"], ["n3"]],
+               "atMillis": 0, "holdMillis": 1000},
+              {"kind": "partition", "shape": "ring", "targets": ["n2"], "sides": [["n2"], ["n3"]],
+               "atMillis": 1000, "holdMillis": 1000}]}
+            """);
+        assertThat(faults)
+                .extracting(entry -> entry.fault().description())
+                .containsExactly("partition n1 | n2 | n3", "partition n2 | n3");
+    }
+
+    @Test
+    void the_follower_is_a_node_without_a_fault_while_faults_leave_no_leader() throws IOException {
+        Scheduled kill = read("""
+            {"version": 1, "faults": [{"kind": "kill", "targets": ["follower"], "atMillis": 0, "holdMillis": 1}]}
+            """).get(0);
+        assertThat(kill.resolve(new NodeRoles(THREE, null, null, Map.of(), Set.of("n1"))))
+                .isEqualTo(new Kill(nodes("n2")));
+        assertThatThrownBy(() -> kill.resolve(new NodeRoles(THREE, null, null, Map.of(), Set.of())))
+                .hasMessageEndingWith("no leader is known");
+    }
+
     /** The second fault of a schedule stands on its third line. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
@@ -320,6 +345,8 @@ class ScheduleFileTest {
         "kind": "partition", "shape": "one", "atMillis": 9000, "holdMillis": 1, "targets": ["n1"], "sides": [["n1", "n2", "n3"], ["others"]] ! sides: leave no node for "others"
         "kind": "partition", "shape": "one", "atMillis": 9000, "holdMillis": 1, "targets": ["n1"], "sides": [["F1"], ["n1", "n2"]] ! sides: have a node on two sides: [[n2], [n1, n2]]
         "kind": "kill", "atMillis": 9000, "times": 2       ! times: applies only to a fault with a trigger ("on")
+        "kind": "kill", "atMillis": 9000, "holdMillis": 1, "targets": ["follower", "follower"] ! targets[1]: "follower" is listed twice, and stands for the same node both times
+        "kind": "kill", "on": {"fault": "F1"}, "atMillis": 9000, "delayMillis": 51000, "holdMillis": 1, "targets": ["n1"] ! delayMillis: must be less than the 51000 ms from atMillis to the time limit, not 51000
         "kind": "kill", "on": "NEWLEADER"                ! on: must be an object
         "kind": "kill", "on": {"log": "a", "fault": "F1"} ! on: must have exactly one of the fields log, leaderChange, fault
         "kind": "kill", "on": {"fault": "F1", "node": "n1"} ! on.node: no such field (fault)

@@ -44,7 +44,9 @@ public record Cut(String shape, SortedSet<String> targets, SortedSet<Link> links
 
     @Override
     public String description() {
-        return switch (shape) {
+        // A schedule may give any sides to these shapes, and then the sides decide what is blocked.
+        boolean misnamed = shape.equals("ring") ? !sides.isEmpty() : shape.equals("bridge") && sides.size() > 2;
+        return switch (misnamed ? "split" : shape) {
             case "ring" -> "ring partition of " + links.size() + " blocked links, where every node sees a majority";
             case "random" -> "partition of the links " + String.join(" ", Fault.words(links));
             case "bridge" -> "partition " + sides(" | ") + " with one node that sees both sides";
