@@ -3,6 +3,7 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,16 @@ class HostsIT {
           {"kind": "kill", "targets": ["n2"], "atMillis": 14000, "holdMillis": 7000},
           {"kind": "clock", "shape": "bump", "targets": ["n3"], "amount": 60000, "atMillis": 24000, "holdMillis": 2000},
           {"kind": "disk", "shape": "lose", "targets": ["n1"], "amount": 0, "seed": 5, "atMillis": 29000, "holdMillis": 7000}]}
+        """;
+
+    /** While n1 is isolated, two triggers kill it. Then the partition moves to n3 without a gap, and last one port is blocked. */
+    private static final String OVERLAPS = """
+        {"version": 2, "faults": [
+          {"kind": "partition", "shape": "one", "targets": ["n1"], "sides": [["n1"], ["others"]], "atMillis": 1000, "holdMillis": 14000},
+          {"kind": "kill", "targets": ["F1"], "on": {"fault": "F1"}, "delayMillis": 1000, "holdMillis": 500},
+          {"kind": "kill", "targets": ["logger"], "on": {"log": "became follower", "node": "F2"}, "holdMillis": 500},
+          {"kind": "partition", "shape": "one", "targets": ["n3"], "sides": [["n3"], ["others"]], "atMillis": 14999, "holdMillis": 9000},
+          {"kind": "partition", "shape": "one", "targets": ["n3"], "sides": [["n3"], ["others"]], "port": 2380, "atMillis": 29000, "holdMillis": 5000}]}
         """;
 
     /** Of the database that is there before, during and after: a member, through Raft. */
@@ -110,6 +121,27 @@ class HostsIT {
                     .contains("status=9/KILL")
                     .doesNotContain("Found left-over process");
         }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    void overlapping_and_triggered_faults_are_proved_and_leave_nothing_behind() throws Exception {
+        String before = hosts.state();
+        Path schedule = Files.writeString(folder.resolve("overlaps.json"), OVERLAPS);
+
+        Harness run = Harness.run(
+                results("overlaps"), hosts.options("--schedule=" + schedule, "--time-limit=40", "--rate=20"));
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        List<Window> faults = run.faults().faults();
+        assertThat(faults).hasSize(5).allMatch(window -> window.proof().proved());
+        assertThat(faults.get(0).segments())
+                .extracting(Segment::faults)
+                .contains(List.of("F1", "F2"), List.of("F1", "F3"), List.of("F1", "F4"));
+        assertThat(faults.get(2).proof().summary()).contains("the process was frozen", "after n1 logged");
+        assertThat(faults.get(4).proof().summary()).startsWith("port 2380 responded on 0 of 4 links");
+        await().atMost(TO_BEGIN).until(this::serve);
+        assertThat(hosts.state()).isEqualTo(before);
     }
 
     private interface Others {
