@@ -10,6 +10,7 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.catalogue.FaultShape;
 import dev.faultline.harness.fault.disk.BreakDisk;
 import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
@@ -17,6 +18,7 @@ import dev.faultline.sim.SimulationProvider;
 import dev.faultline.sweep.Outcome;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.systems.leader.SingleLeader;
+import dev.faultline.systems.leaderless.Leaderless;
 import dev.faultline.workloads.Scale;
 import dev.faultline.workloads.register.Register;
 import java.nio.file.Files;
@@ -28,9 +30,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Whichever fault starts during whichever other: if their claims allow it, both are proved and a correct cluster stays VALID. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryOverlappingPairTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final int PAIRS_EACH = 20;
@@ -41,27 +47,48 @@ class EveryOverlappingPairTest {
     private static final Path KEPT = Path.of("target", "overlaps");
 
     private final SimulationProvider simulation = new SimulationProvider();
-    private final SingleLeader system = new SingleLeader();
     private final Dice dice = SEED.dice();
+    private final List<Pair> all = new ArrayList<>();
 
     private record Pair(FaultShape firstShape, FaultShape secondShape, Fault first, Fault second) {}
 
-    @Test
-    void every_allowed_pair_is_proved_and_valid() throws Exception {
-        List<FaultShape> shapes = FaultShape.of(system, NODES.size(), simulation::injects);
-        List<Pair> all = new ArrayList<>();
+    @BeforeAll
+    void placeEveryPair() {
+        List<FaultShape> shapes = shapes(new SingleLeader());
         for (FaultShape first : shapes) {
             for (FaultShape second : shapes) {
                 pair(first, second).ifPresent(all::add);
             }
         }
         assertThat(all).hasSizeGreaterThan(600);
+    }
 
-        List<Pair> pairs = sample(all);
+    private List<FaultShape> shapes(SystemUnderTest system) {
+        return FaultShape.of(system, NODES.size(), simulation::injects);
+    }
+
+    @Test
+    void every_allowed_pair_is_proved_and_valid_on_the_single_leader_cluster() throws Exception {
+        everyPairIsValid(new SingleLeader(), FaultShape::name, dice);
+    }
+
+    /** Its sample is smaller, since the proofs of the shapes do not depend on the cluster. */
+    @Test
+    void every_allowed_pair_is_proved_and_valid_on_the_leaderless_cluster() throws Exception {
+        everyPairIsValid(
+                new Leaderless(), shape -> shape.kind().name(), SEED.fork("leaderless").dice());
+    }
+
+    /** @param trait each of its values occurs in the sample that runs at a reduced scale */
+    private void everyPairIsValid(SystemUnderTest system, Function<FaultShape, String> trait, Dice order)
+            throws Exception {
+        assertThat(shapes(system)).isEqualTo(shapes(new SingleLeader()));
+        List<Pair> pairs = sample(trait, order);
         Files.createDirectories(KEPT);
         List<dev.faultline.harness.run.Test> tests = new ArrayList<>();
         for (int from = 0; from < pairs.size(); from += PAIRS_EACH) {
-            tests.add(test(pairs.subList(from, Math.min(pairs.size(), from + PAIRS_EACH)), tests.size() + 1));
+            List<Pair> some = pairs.subList(from, Math.min(pairs.size(), from + PAIRS_EACH));
+            tests.add(test(system, some, tests.size() + 1, order));
         }
         int cores = Runtime.getRuntime().availableProcessors();
         List<Outcome> outcomes = new Sweep(simulation, KEPT, Clock.system(), cores, EveryOverlappingPairTest::failed)
@@ -100,12 +127,13 @@ class EveryOverlappingPairTest {
                 || Majority.left(during, NODES, 3).containsAll(fault.targets());
     }
 
-    /** At full scale all pairs, and otherwise a sample in which every shape occurs. */
-    private List<Pair> sample(List<Pair> all) {
-        Set<FaultShape> seen = new HashSet<>();
+    /** At full scale all pairs, and otherwise a sample in which every trait occurs. */
+    private List<Pair> sample(Function<FaultShape, String> trait, Dice order) {
+        Set<String> seen = new HashSet<>();
         List<Pair> chosen = new ArrayList<>();
-        for (Pair pair : dice.shuffled(all)) {
-            if (seen.addAll(List.of(pair.firstShape, pair.secondShape)) || !Scale.isReduced()) {
+        for (Pair pair : order.shuffled(all)) {
+            if (seen.addAll(List.of(trait.apply(pair.firstShape), trait.apply(pair.secondShape)))
+                    || !Scale.isReduced()) {
                 chosen.add(pair);
             }
         }
@@ -113,11 +141,11 @@ class EveryOverlappingPairTest {
     }
 
     /** The second fault starts 1 s into the first. It ends within the first or after it, as the dice decide. */
-    private dev.faultline.harness.run.Test test(List<Pair> pairs, int number) {
+    private dev.faultline.harness.run.Test test(SystemUnderTest system, List<Pair> pairs, int number, Dice order) {
         List<Scheduled> schedule = new ArrayList<>();
         Duration at = Duration.ofSeconds(2);
         for (Pair pair : pairs) {
-            schedule.add(new Scheduled(schedule.size() + 1, pair.first, at, HOLD.plusSeconds(2L * dice.below(2))));
+            schedule.add(new Scheduled(schedule.size() + 1, pair.first, at, HOLD.plusSeconds(2L * order.below(2))));
             schedule.add(new Scheduled(schedule.size() + 1, pair.second, at.plusSeconds(1), HOLD));
             Duration overhead = pair.firstShape
                     .kind()
@@ -125,7 +153,7 @@ class EveryOverlappingPairTest {
                     .plus(pair.secondShape.kind().overhead());
             at = at.plus(HOLD).plusSeconds(2).plus(overhead.dividedBy(2));
         }
-        Path file = KEPT.resolve("schedule-" + number + ".json");
+        Path file = KEPT.resolve(system.name() + "-" + number + ".json");
         ScheduleFile.write(file, schedule);
         return new TestBuilder(system, new Register())
                 .provider("sim", simulation::injects, true)
