@@ -124,7 +124,7 @@ class HostsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "faultline.shapes", matches = "all", disabledReason = AT_NIGHT)
+    @Nightly
     void overlapping_and_triggered_faults_are_proved_and_leave_nothing_behind() throws Exception {
         String before = hosts.state();
         Path schedule = Files.writeString(folder.resolve("overlaps.json"), OVERLAPS);
