@@ -61,6 +61,23 @@ class HuntCommandIT {
         }
     }
 
+    @Test
+    void a_wrong_guarantee_in_a_compose_file_is_blamed_on_that_file() throws IOException {
+        Path file = Files.writeString(results.resolve("compose.yaml"), """
+                services: {a: {image: etcd}}
+                x-faultline:
+                  client: etcd://{host}:{port}
+                  port: 2379
+                  guarantees: {workloads: [set], targets: [some]}
+                """);
+        Terminal.Ended ended = hunt("--system=" + file);
+        assertThat(ended.code()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+        assertThat(ended.err())
+                .singleElement()
+                .asString()
+                .startsWith(file + ": x-faultline.guarantees: targets: no target");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ./faultline hunt --system etcd --budget 30m",
             "  # your own system, which must also survive power loss",
-            "  ./faultline hunt --system compose.yaml --workload set --faults default,disk:lose"
+            "  ./faultline hunt --system compose.yaml --faults default,disk:lose"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -178,7 +178,7 @@ public final class HuntCommand implements Callable<Integer> {
         Hunt.Limits limits = limits(simulated);
         Duration shrinking =
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
-        Scope scope = guarantees().scope(resolved, classPath.workloads(), source);
+        Scope scope = scope(resolved, source);
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
         HuntTests tests = new HuntTests(commonArguments(source), source, results.writable());
         Test sample = tests.of(scope.sampleArguments(), chosen); // rejects what all rounds would reject
@@ -198,18 +198,34 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     /** The command line takes precedence over the Compose file. */
-    private Guarantees guarantees() {
+    private Scope scope(SystemUnderTest resolved, ProviderSource source) {
         StatedGuarantees stated = DescribedSystems.isFile(system)
                 ? ComposeSystem.guarantees(Path.of(system), system, System.getenv())
                 : StatedGuarantees.NONE;
         Map<String, String> all = new TreeMap<>(stated.options());
         all.putAll(options);
-        return new Guarantees(
+        Guarantees guarantees = new Guarantees(
                 listOr(workloads, stated.workloads()),
                 all,
                 listOr(faults, stated.faults()),
                 listOr(targets, stated.targets()),
                 nodes);
+        try {
+            return guarantees.scope(resolved, classPath.workloads(), source);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(withSource(String.valueOf(e.getMessage()), stated), e);
+        }
+    }
+
+    /** If the rejected value came from the Compose file, the message names that setting instead of an option. */
+    private String withSource(String message, StatedGuarantees stated) {
+        Map<String, Boolean> inFile = Map.of(
+                "--workload:", workloads.isEmpty() && !stated.workloads().isEmpty(),
+                "--faults:", faults.isEmpty() && !stated.faults().isEmpty(),
+                "--targets:", targets.isEmpty() && !stated.targets().isEmpty(),
+                "--option", options.isEmpty() && !stated.options().isEmpty());
+        boolean fromFile = inFile.entrySet().stream().anyMatch(one -> one.getValue() && message.startsWith(one.getKey()));
+        return fromFile ? system + ": x-faultline." + StatedGuarantees.KEY + ": " + message.substring(2) : message;
     }
 
     private static List<String> listOr(String given, List<String> stated) {
