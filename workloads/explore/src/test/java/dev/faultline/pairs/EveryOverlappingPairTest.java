@@ -43,6 +43,26 @@ class EveryOverlappingPairTest {
     private static final Duration HOLD = Duration.ofSeconds(5);
     private static final Seed SEED = new Seed(1);
 
+    /** Faults that need the whole cluster. */
+    private static final List<String> EXCLUSIVE = List.of("membership/", "restart/rolling");
+
+    /**
+     * The other pairs that no choice of nodes allows. Packet loss around a node shares a link with each of these faults, and a
+     * ring leaves no majority whose writes a power failure could lose.
+     */
+    private static final List<String> IMPOSSIBLE = List.of(
+            "loss/nodes loss/nodes",
+            "loss/nodes partition/nodes",
+            "loss/nodes partition/halves",
+            "loss/nodes partition/one-way",
+            "loss/nodes partition/ring",
+            "partition/nodes loss/nodes",
+            "partition/halves loss/nodes",
+            "partition/one-way loss/nodes",
+            "partition/ring loss/nodes",
+            "partition/ring disk/lose",
+            "partition/ring disk/torn");
+
     /** Failed runs are kept here, with the schedules that reproduce them. */
     private static final Path KEPT = Path.of("target", "overlaps");
 
@@ -55,12 +75,15 @@ class EveryOverlappingPairTest {
     @BeforeAll
     void placeEveryPair() {
         List<FaultShape> shapes = shapes(new SingleLeader());
+        List<String> omitted = new ArrayList<>();
         for (FaultShape first : shapes) {
             for (FaultShape second : shapes) {
-                pair(first, second).ifPresent(all::add);
+                pair(first, second).ifPresentOrElse(all::add, () -> omitted.add(first + " " + second));
             }
         }
         assertThat(all).hasSizeGreaterThan(600);
+        omitted.removeIf(pair -> EXCLUSIVE.stream().anyMatch(pair::contains));
+        assertThat(omitted).containsExactlyInAnyOrderElementsOf(IMPOSSIBLE);
     }
 
     private List<FaultShape> shapes(SystemUnderTest system) {
