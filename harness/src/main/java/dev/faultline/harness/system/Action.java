@@ -4,8 +4,12 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +29,7 @@ public final class Action {
     /** The name under which a provider is asked whether it {@code injects} all other actions. */
     public static final String COMMAND = "command";
 
-    private static final String NAME = "(?!(all|none|" + MAINTENANCE + "|" + COMMAND + ")$)[a-z][a-z0-9-]{0,39}";
+    private static final String NAME = "(?!(all|none|default|" + MAINTENANCE + "|" + COMMAND + ")$)[a-z][a-z0-9-]{0,39}";
 
     /** What an action runs for one node. Steps run on threads of their own. */
     @FunctionalInterface
@@ -69,6 +73,7 @@ public final class Action {
         @Nullable
         String verifies;
 
+        List<String> expectedLogs = List.of();
         boolean stopsNode;
         boolean onLeader;
         boolean retried;
@@ -82,6 +87,7 @@ public final class Action {
             copy.heal = heal;
             copy.proof = proof;
             copy.verifies = verifies;
+            copy.expectedLogs = expectedLogs;
             copy.stopsNode = stopsNode;
             copy.onLeader = onLeader;
             copy.retried = retried;
@@ -101,7 +107,7 @@ public final class Action {
     private Action(String name, boolean maintenance, Step command, Settings settings) {
         if (!name.matches(NAME)) {
             throw new IllegalArgumentException("an action's name must be up to 40 lower-case letters, digits and"
-                    + " hyphens, begin with a letter, and not be all, none, maintenance or command");
+                    + " hyphens, begin with a letter, and not be all, none, default, maintenance or command");
         }
         this.name = name;
         this.maintenance = maintenance;
@@ -161,7 +167,8 @@ public final class Action {
 
     /**
      * Sets the step that succeeds only if the command took effect. It is repeated until it succeeds or the hold ends. If
-     * the action has a heal or stops the node, the proof must succeed again at the end of the hold.
+     * the action has a heal or stops the node, the proof must succeed again at the end of the hold. After a heal, it
+     * must fail.
      */
     public Action proof(Step step) {
         return with(copy -> copy.proof = step);
@@ -197,6 +204,27 @@ public final class Action {
     /** Whether the node does not serve until the hold ends. */
     public boolean stopsNode() {
         return settings.stopsNode;
+    }
+
+    /**
+     * Adds a regular expression for log lines that the action causes, such as the panic of a failpoint. In a run with
+     * this action, a line that contains a match does not count as a fatal message.
+     */
+    public Action expectsLog(String regex) {
+        try {
+            if (Pattern.compile(regex).matcher("").find()) {
+                throw new IllegalArgumentException("expectsLog: must not match an empty line");
+            }
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException("expectsLog: must be a regular expression: " + e.getDescription(), e);
+        }
+        return with(copy -> copy.expectedLogs =
+                Stream.concat(copy.expectedLogs.stream(), Stream.of(regex)).toList());
+    }
+
+    /** The regular expressions for log lines that the action causes. */
+    public List<String> expectedLogs() {
+        return settings.expectedLogs;
     }
 
     /** Makes random plans aim it at the leader, whatever {@code --targets} says. */

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Reads the setting {@code actions}: the user's own faults and maintenance actions. Reading runs no command. */
 final class DeclaredActions {
     private static final List<String> KEYS =
-            List.of("type", "about", "run", "heal", "proof", "stops-node", "target", "hold", "timeout");
+            List.of("type", "about", "run", "heal", "proof", "stops-node", "expected-logs", "target", "hold", "timeout");
 
     private final Setting section;
     private final int port;
@@ -52,8 +52,16 @@ final class DeclaredActions {
         action = entry.get("proof", this::step).map(action::proof).orElse(action);
         action = entry.get("hold", timed(action::hold)).orElse(action);
         action = entry.get("timeout", timed(action::timeout)).orElse(action);
+        for (Setting regex : entry.get("expected-logs", Setting::each).orElse(List.of())) {
+            action = expecting(action, regex);
+        }
         action = entry.get("stops-node", Setting::yes).orElse(false) ? action.stoppingNode() : action;
         return entry.get("target", this::isLeader).orElse(false) ? action.onLeader() : action;
+    }
+
+    private static Action expecting(Action action, Setting regex) {
+        String text = regex.text();
+        return checked(regex, () -> action.expectsLog(text));
     }
 
     private boolean isLeader(Setting target) {

@@ -70,6 +70,18 @@ class DeclaredActionsTest {
     }
 
     @Test
+    void an_action_declares_the_fatal_log_lines_that_it_causes() throws IOException {
+        SystemUnderTest system = read("""
+            crash: {type: fault, run: x, expected-logs: [failpoint panic, SIGABRT]}
+            other: {type: fault, run: x}
+            """);
+
+        assertThat(Faults.named("crash", system).expectedLogLines("nodes"))
+                .containsExactly("failpoint panic", "SIGABRT");
+        assertThat(Faults.named("other", system).expectedLogLines("nodes")).isEmpty();
+    }
+
+    @Test
     void a_local_command_runs_next_to_the_file_with_the_placeholders_filled_in() throws Exception {
         String script = "host=kept; echo {node} {host} {host}:{port} $${host} *.yaml";
 
@@ -96,6 +108,9 @@ class DeclaredActionsTest {
         tidy: {type: fault, run: x, hold: 2h}       | must be from 100ms to 1h
         tidy: {type: fault, run: x, target: leader} | needs x-faultline.leader
         kill: {type: fault, run: x}                 | is the name of a kind of fault
+        default: {type: fault, run: x}              | not be all, none, default
+        a: {type: fault, run: x, expected-logs: (}  | must be a regular expression
+        a: {type: fault, run: x, expected-logs: .*} | must not match an empty line
         a+b: {type: fault, run: x}                  | lower-case letters
         """)
     void a_wrong_declaration_is_rejected_with_its_line(String action, String complaint) {

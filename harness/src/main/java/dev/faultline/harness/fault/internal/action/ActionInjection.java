@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -38,7 +39,12 @@ final class ActionInjection implements Injection {
     private final List<Execution> executions;
     private final Map<String, Outcome> outcomes = new TreeMap<>();
     private final Set<String> healed = ConcurrentHashMap.newKeySet();
+
+    /** The nodes on which the proof still succeeds after the heal. */
+    private final Set<String> unchanged = ConcurrentHashMap.newKeySet();
+
     private final long began;
+    private volatile boolean hurried;
     private long observed;
 
     ActionInjection(Field field, ActionKind kind, SortedSet<String> targets) {
@@ -55,6 +61,7 @@ final class ActionInjection implements Injection {
 
     @Override
     public void hurry() {
+        hurried = true;
         executions.forEach(Execution::abandon);
     }
 
@@ -97,6 +104,16 @@ final class ActionInjection implements Injection {
             new Revival(field)
                     .startWhereNoneRuns(executions.stream().map(Execution::node).toList());
         }
+        if (action.heal().isPresent()) {
+            action.proof().ifPresent(proof -> field.cluster().each(executions, one -> checkUndone(one, proof)));
+        }
+    }
+
+    /** A proof that also succeeds without the action shows nothing, and a heal that leaves the effect heals nothing. */
+    private void checkUndone(Execution execution, Action.Step proof) {
+        if (execution.keepsSucceeding(proof, () -> !hurried)) {
+            unchanged.add(execution.node().name());
+        }
     }
 
     /** A heal may have to come before the restart, or need the container that only the restart brings back. */
@@ -138,7 +155,11 @@ final class ActionInjection implements Injection {
             measurements.put(
                     node, Map.of("tookMillis", (outcome.nanos() - began) / 1_000_000, "cutShort", killer.isPresent()));
         }
-        if (!proved && !others.isEmpty()) {
+        if (!unchanged.isEmpty()) {
+            proved = false;
+            parts.add("after the heal, the proof still succeeds on " + String.join(" ", new TreeSet<>(unchanged))
+                    + ", so either the heal does not undo the action or the proof cannot fail");
+        } else if (!proved && !others.isEmpty()) {
             List<String> names = others.stream().map(Fault::description).toList();
             measurements.put(Proof.PREVENTED_BY, names);
             parts.add("active at the same time: " + String.join(", ", names));
@@ -151,7 +172,9 @@ final class ActionInjection implements Injection {
 
     private String method() {
         if (action.proof().isPresent()) {
-            return "the proof command succeeds after the command" + (kind.lasts() ? " and at the end of the hold" : "");
+            return "the proof command succeeds after the command"
+                    + (kind.lasts() ? " and at the end of the hold" : "")
+                    + (action.heal().isPresent() ? ", and fails after the heal" : "");
         }
         return action.verifies().orElse("the command's exit code 0 is the only evidence");
     }

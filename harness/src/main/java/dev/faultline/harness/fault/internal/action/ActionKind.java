@@ -74,6 +74,11 @@ public record ActionKind(Action action) implements FaultKind {
         return action.stopsNode() ? ProcessEffect.RESTARTED : ProcessEffect.NONE;
     }
 
+    @Override
+    public List<String> expectedLogLines(String shape) {
+        return action.expectedLogs();
+    }
+
     /** Nothing would run its heal, or restart its node, if the harness were killed. */
     @Override
     public boolean safeOnHosts() {

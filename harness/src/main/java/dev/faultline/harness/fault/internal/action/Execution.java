@@ -25,7 +25,7 @@ final class Execution {
         RUNNING,
         /** The command succeeded, and so did the proof if there is one. */
         SUCCEEDED,
-        /** The system's process ended while the command or the proof ran. */
+        /** The system's process ended while the command ran. */
         LOST_PROCESS,
         FAILED
     }
@@ -107,7 +107,7 @@ final class Execution {
         String text = "the command " + command.text();
         // A command that stops the container in which it runs has no exit code of its own.
         if (!command.ok() && !(action.stopsNode() && lostProcess())) {
-            return failure(text);
+            return outcome(lostProcess() ? State.LOST_PROCESS : State.FAILED, text);
         }
         if (!command.ok()) {
             text += ", and the system's process has exited";
@@ -117,7 +117,8 @@ final class Execution {
             Attempt proof = repeat(action.proof().get(), () -> holdOver.getCount() > 0);
             text += "; the proof " + proof.text();
             if (!proof.ok()) {
-                return failure(text);
+                // A kill at this point cuts nothing short: the command has ended, perhaps without any effect.
+                return outcome(State.FAILED, text);
             }
         }
         return outcome(State.SUCCEEDED, text);
@@ -130,6 +131,18 @@ final class Execution {
             attempt = attempt(step);
         }
         return attempt;
+    }
+
+    /** Whether the step keeps succeeding until the action's timeout, or for as long as the caller wants to wait. */
+    boolean keepsSucceeding(Action.Step step, BooleanSupplier waiting) {
+        long deadline = field.clock().nanos() + action.timeout().toNanos();
+        while (attempt(step).ok()) {
+            if (!waiting.getAsBoolean() || field.clock().nanos() >= deadline) {
+                return true;
+            }
+            field.clock().pause(TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS));
+        }
+        return false;
     }
 
     /** Runs a step once, on the caller's thread. */
@@ -145,10 +158,6 @@ final class Execution {
             LOG.debug("a step of {} on {} failed: {}", action, node, message(e));
             return new Attempt(false, "failed: " + message(e));
         }
-    }
-
-    private Outcome failure(String text) {
-        return outcome(lostProcess() ? State.LOST_PROCESS : State.FAILED, text);
     }
 
     private boolean lostProcess() {

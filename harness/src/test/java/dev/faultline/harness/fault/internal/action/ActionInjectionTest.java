@@ -84,6 +84,27 @@ class ActionInjectionTest {
     }
 
     @Test
+    void a_proof_that_still_succeeds_after_the_heal_proves_nothing_but_a_heal_may_take_a_moment() {
+        Action failpoint = Action.fault("failpoint", DONE).heal(DONE);
+        staged.clock.letPausesPass();
+
+        Evidence stuck = duringKillOf("n2", failpoint.proof(DONE));
+
+        assertThat(stuck.proved()).isFalse();
+        assertThat(stuck.summary()).contains("after the heal, the proof still succeeds on n1");
+        assertThat(stuck.measurements()).doesNotContainKey(Proof.PREVENTED_BY);
+        assertThat(evidence(failpoint.proof(succeedsOn(1, 2, 3, 4))).proved()).isTrue();
+    }
+
+    @Test
+    void a_kill_after_the_command_does_not_stand_in_for_the_proof() {
+        Evidence evidence = duringKillOf("n1", Action.maintenance("tidy", DONE).proof(crashing()));
+
+        assertThat(evidence.proved()).isFalse();
+        assertThat(evidence.measurements()).containsEntry(Proof.PREVENTED_BY, List.of("kill n1"));
+    }
+
+    @Test
     void injecting_does_not_wait_for_the_command_but_the_end_of_the_hold_does() {
         CountDownLatch injected = new CountDownLatch(1);
         Action slow = Action.maintenance("tidy", (node, cluster, timeout) -> {
