@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ public record Located(int line, @Nullable Object value) {
      * @throws IllegalArgumentException when it is not there or no JSON with the file's line
      */
     public static Located read(Path file) {
+        if (Files.isDirectory(file)) {
+            throw new IllegalArgumentException(file + ": must be a file, but is a directory");
+        }
         try (JsonParser parser = FACTORY.createParser(Json.whole(file))) {
             return whole(file, parser);
         } catch (NoSuchFileException e) {

@@ -99,7 +99,10 @@ public final class TestOptions {
                         + " clock, pause, slow, connection, loss, restart, pressure, disk, membership, upgrade, or"
                         + " partition+kill for both at once. Default: none.",
                 "A kind with weight 3 is injected three times as often as one with the default weight of 1.",
-                "KIND:SHAPE, such as disk:lose, injects only one variant (shape) of that kind."
+                "KIND:SHAPE, such as disk:lose, injects only one variant (shape) of that kind.",
+                "KIND+KIND, such as pause+slow, makes these faults overlap.",
+                "An action of the system, such as etcd's compact, is also a KIND. The command list SYSTEM shows the"
+                        + " actions."
             })
     String faults = "";
 
