@@ -53,6 +53,8 @@ class BadArgumentsTest {
                     run --faults loss --nodes 1            | --faults: a loss needs at least 2 nodes
                     run --faults lost                      | --faults: no fault "lost". Did you mean loss?
                     run --schedule nowhere.json            | --schedule: nowhere.json: no such file
+                    run --dry-run --schedule nowhere.json  | --schedule: nowhere.json: no such file
+                    run --dry-run --expect valid           | --expect: a dry run has no verdict
                     run --schedule src                     | --schedule: src: must be a file, but is a directory
                     run --schedule pom.xml                 | --schedule: pom.xml:1: Unexpected character
                     run --schedule pom.xml --faults kill   | --schedule: already sets the faults and their times; leave out --faults

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.harness.objective.Figure;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -74,6 +76,16 @@ class MainTest {
         for (Figure figure : Figure.values()) {
             assertThat(help).containsPattern("\n +" + figure.word() + " +" + figure.meaning());
         }
+    }
+
+    @Test
+    void a_dry_run_describes_the_test_and_stores_nothing(@TempDir Path results) {
+        Terminal.Ended ended =
+                Terminal.run("run", "--dry-run", "--system=single-leader", "--faults=kill", "--results=" + results);
+
+        assertThat(ended.code()).isZero();
+        assertThat(String.join("\n", ended.out())).contains("single-leader", "kill", "nothing was tested");
+        assertThat(results).isEmptyDirectory();
     }
 
     @Test

@@ -27,7 +27,7 @@ final class OptionGroups {
         Seeds and repetition: --seed --test-count --budget --stop-at-first --repeat-until --search --master --conf
         Existing hosts: --hosts --ssh-user --ssh-key --ssh-port --ssh-known-hosts
         Existing hosts: --host-unit --host-start --host-process --host-data
-        Output: --results --capture --leave-running
+        Output: --results --capture --leave-running --dry-run
         """;
 
     private static final String OF_CHECK = """

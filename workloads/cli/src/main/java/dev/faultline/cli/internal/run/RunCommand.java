@@ -62,6 +62,12 @@ public final class RunCommand implements Callable<Integer> {
             description = "Leaves the cluster running after the test. The next run in containers removes it.")
     boolean leaveRunning;
 
+    @Option(
+            names = "--dry-run",
+            description = "Checks the options, the Compose file and the schedule for mistakes, and exits without"
+                    + " starting a cluster.")
+    boolean dryRun;
+
     @Mixin
     MachinesOption machines = new MachinesOption();
 
@@ -82,7 +88,9 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--search: guided generates its own schedules from --faults; remove --schedule");
         }
-        Path kept = results.writable();
+        if (dryRun && options.expect != null) {
+            throw new IllegalArgumentException("--expect: a dry run has no verdict; remove --expect or --dry-run");
+        }
         if (leaveRunning && source instanceof SimulationSource) {
             throw new IllegalArgumentException(
                     "--leave-running: a simulated cluster cannot outlive its run; remove the option");
@@ -95,6 +103,12 @@ public final class RunCommand implements Callable<Integer> {
             machines.refuse("unless --test-count runs several random seeds in simulation");
         }
         Console console = new Console(System.out);
+        if (dryRun) {
+            console.line(Telling.headline(asked, source.name()));
+            console.line("The options and files are accepted. This was a dry run, so nothing was tested.");
+            return ExitCode.VALID;
+        }
+        Path kept = results.writable();
         return runs.areMany() && source instanceof SimulationSource
                 ? atOnce(source, asked, kept, console)
                 : inTurn(source, asked, kept, console);
