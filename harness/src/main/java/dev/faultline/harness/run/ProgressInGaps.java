@@ -56,7 +56,7 @@ final class ProgressInGaps implements ProgressRule {
                 : List.of(String.format(
                         Locale.ROOT,
                         "operations succeeded in %,d of %,d %s between faults, but --safety-only requires %,d (a"
-                                + " fifth); raise --fault-interval",
+                                + " fifth); raise --fault-interval, or leave more time between the faults of a schedule",
                         served.size(),
                         gaps.size(),
                         gaps.size() == 1 ? "gap" : "gaps",

@@ -191,6 +191,16 @@ class JudgeTest {
     }
 
     @Test
+    void a_prevented_action_is_not_counted_among_the_faults_that_took_effect() throws IOException {
+        FaultsRecord.Proof refused = new FaultsRecord.Proof(
+                false, 0, 0, "", "refused", Map.of(FaultsRecord.Proof.PREVENTED_BY, List.of("kill n1")));
+        store(healthy(), faults(Recorded.window(refused, Recorded.nanos(2000), List.of("n1", "n2"), null), proved()));
+
+        assertThat(judge().sentence()).endsWith("despite 1 partition, which was proved to have taken effect");
+        assertThat(folder.report()).content().contains("an action that other faults prevented");
+    }
+
+    @Test
     void a_run_that_holds_and_proves_something_is_valid() throws IOException {
         store(healthy(), faults(proved()));
         VerdictRecord verdict = judge();

@@ -38,7 +38,11 @@ public final class FaultTable {
         html.leaf(
                 "p",
                 Figures.ratio(run.proved(), faults.size())
-                        + " proved. A fault is proved if Faultline's measurements show that it took effect. A run with an unproved fault cannot pass.");
+                        + " proved. A fault is proved if Faultline's measurements show that it took effect. A run with an unproved fault cannot pass."
+                        + (run.faults().faults().stream().anyMatch(run.faults()::excuses)
+                                ? " The exception is an action that other faults prevented, if the same action took"
+                                        + " effect at another time."
+                                : ""));
         // Among hundreds of faults, an unproved one is what the reader looks for.
         List<FaultSpan> shown = Stream.concat(
                         faults.stream().limit(MOST_FAULTS),

@@ -174,13 +174,15 @@ public final class VerdictRecords {
     }
 
     private String survived() {
-        Map<String, List<Window>> kinds = faults.faults().stream()
-                .collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));
+        List<Window> proved =
+                faults.faults().stream().filter(window -> !faults.excuses(window)).toList();
+        Map<String, List<Window>> kinds =
+                proved.stream().collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));
         List<String> each = kinds.values().stream().map(VerdictRecords::counted).toList();
         String through = each.isEmpty()
                 ? "with no fault injected"
                 : "despite " + String.join(", ", each)
-                        + (faults.faults().size() == 1
+                        + (proved.size() == 1
                                 ? ", which was proved to have taken effect"
                                 : ", each proved to have taken effect");
         return String.format(

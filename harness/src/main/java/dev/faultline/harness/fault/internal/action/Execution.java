@@ -117,6 +117,9 @@ final class Execution {
             Attempt proof = repeat(action.proof().get(), () -> holdOver.getCount() > 0);
             text += "; the proof " + proof.text();
             if (!proof.ok()) {
+                if (action.stopsNode() && lostProcess()) {
+                    text += "; the system's process has exited, and no proof can run in a stopped container";
+                }
                 // A kill at this point cuts nothing short: the command has ended, perhaps without any effect.
                 return outcome(State.FAILED, text);
             }
