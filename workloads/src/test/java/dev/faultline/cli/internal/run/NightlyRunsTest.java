@@ -12,7 +12,7 @@ import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.table.PublishedBug;
 import dev.faultline.table.Row;
-import java.io.OutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,14 +33,16 @@ class NightlyRunsTest {
     @TempDir
     Path results;
 
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
     private Ran turn(String options, String symptom, List<String> imageCommand) throws InterruptedException {
         Matrix.Line line = new Matrix.Line(1, options + " --expect invalid");
         RunCommand command = new RunCommand();
         new CommandLine(command).parseArgs(line.options().toArray(String[]::new));
         PublishedBug bug = new PublishedBug(new Row(line, Map.of()), "A bug", "https://example.com", symptom, 3);
         Entry entry = new Entry(new Listed(line, Optional.of(bug), imageCommand), command.options, new ArrayList<>());
-        Console quiet = new Console(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
-        return new NightlyRuns(new Seed(1), results, Clock.system(), quiet).turn(entry, () -> false);
+        Console console = new Console(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        return new NightlyRuns(new Seed(1), results, Clock.system(), console).turn(entry, () -> false);
     }
 
     @Test
@@ -51,6 +53,8 @@ class NightlyRunsTest {
         assertThat(other.verdict()).isEqualTo("invalid");
         assertThat(other.seed()).as("another violation is not retried").isEqualTo(1);
         assertThat(other.asExpected()).isFalse();
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .containsOnlyOnce("the run did not show the published bug, which is invalid with the symptom");
         assertThat(ExitCode.of(other.verdict(), other.expected())).isEqualTo(ExitCode.INVALID);
     }
 

@@ -56,6 +56,7 @@ final class NightlyRuns {
             VerdictRecord verdict = judged.verdict();
             if (bug.isPresent() && !bug.get().isShownBy(verdict)) {
                 expected += " with the symptom \"" + bug.get().symptom() + "\"";
+                console.line("the run did not show the published bug, which is " + expected);
             }
             String report = "../" + results.relativize(judged.folder().report());
             return new Ran(
