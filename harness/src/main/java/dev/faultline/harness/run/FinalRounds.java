@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param round from 0
  * @param endNanos when the time is over
+ * @param refused whether an operation has definitely failed
  * @param current what is left of this round
  * @param answers the successful operations of this and of earlier rounds, the latest first
  */
@@ -29,10 +30,14 @@ record FinalRounds(
         int round,
         long endNanos,
         boolean last,
+        boolean refused,
         Generator current,
         @Nullable Answer answers) implements Generator {
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int DOUBLINGS_MAX = 6;
+
+    /** A cluster may pass its readiness check a few seconds before it serves. These rounds span 15 s. */
+    private static final int REFUSED_ROUNDS_MAX = 5;
 
     record Plan(Generator operations, View view, int nodes) {}
 
@@ -48,25 +53,26 @@ record FinalRounds(
     static Generator of(Generator operations, View view, int nodes, Duration time) {
         Plan plan = new Plan(operations, view, nodes);
         return context ->
-                new FinalRounds(plan, 0, context.now() + time.toNanos(), false, operations, null).next(context);
+                new FinalRounds(plan, 0, context.now() + time.toNanos(), false, false, operations, null).next(context);
     }
 
     @Override
     public Next next(Context context) {
         Next next = current.next(context);
         if (!(next instanceof Next.Done)) {
-            return next.within(rest -> new FinalRounds(plan, round, endNanos, last, rest, answers));
+            return next.within(rest -> new FinalRounds(plan, round, endNanos, last, refused, rest, answers));
         }
         if (!context.free().equals(context.all())) {
             return Next.awaitingCompletion(this);
         }
-        if (last || !differ()) {
+        boolean notServing = refused && answers == null && round + 1 < REFUSED_ROUNDS_MAX;
+        if (last || !(notServing || differ())) {
             return Next.DONE;
         }
         long left = Math.max(0, endNanos - context.now());
         long pause = Math.min(left, FIRST_PAUSE_NANOS << Math.min(round, DOUBLINGS_MAX));
         Generator again = Generators.sleep(Duration.ofNanos(Math.max(1, pause))).then(plan.operations);
-        return new FinalRounds(plan, round + 1, endNanos, pause == left, again, answers).next(context);
+        return new FinalRounds(plan, round + 1, endNanos, pause == left, refused, again, answers).next(context);
     }
 
     /** For each key, a node counts with its answers of the latest round in which it gave any. */
@@ -92,6 +98,8 @@ record FinalRounds(
                 ? new Answer(
                         round, invocation.thread() % plan.nodes, invocation.function(), completion.value(), answers)
                 : answers;
-        return new FinalRounds(plan, round, endNanos, last, current.completed(context, invocation, completion), more);
+        boolean failed = refused || completion.outcome() == Completion.Outcome.FAIL;
+        Generator rest = current.completed(context, invocation, completion);
+        return new FinalRounds(plan, round, endNanos, last, failed, rest, more);
     }
 }

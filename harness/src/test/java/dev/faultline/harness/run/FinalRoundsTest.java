@@ -58,6 +58,13 @@ class FinalRoundsTest {
     }
 
     @Test
+    void a_cluster_that_refuses_every_read_is_read_again_until_it_serves() {
+        assertThat(rounds((thread, second) -> second > 2 ? Completion.ok(1) : REFUSED))
+                .containsExactly(0L, 1L, 3L);
+        assertThat(rounds((thread, second) -> REFUSED)).containsExactly(0L, 1L, 3L, 7L, 10L);
+    }
+
+    @Test
     void a_node_that_never_answers_is_no_difference() {
         assertThat(rounds((thread, second) -> thread % 2 == 0 ? Completion.ok(1) : REFUSED))
                 .containsExactly(0L);
