@@ -18,7 +18,7 @@ final class PublishedBugsText {
             The table counts the runs of each command below, each with a different seed. A *hit* is an INVALID run that shows the published symptom.
             *Time to find* is the duration of all these runs, including start-up and checking but not building the image, divided by the hits.
             The commands were tuned before these runs. They ran on two virtual cores that other builds and tests kept overloaded.
-            With so few runs, the figures are rough. A 0 in the last column means that the fix has not been run yet.
+            With so few runs, the figures are rough.
 
             | Bug | Affected | Hits | Time to find | Fix | VALID runs with the fix |
             |---|---|---|---|---|---|

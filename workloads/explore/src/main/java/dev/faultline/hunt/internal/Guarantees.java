@@ -175,7 +175,7 @@ public record Guarantees(
         if (!impossible.isEmpty()) {
             leftOut.add("faults that this cluster or machine does not support: " + String.join(", ", impossible));
         }
-        List<String> others = new ArrayList<>(Faults.namesOn(system));
+        List<String> others = new ArrayList<>(Faults.namesOn(system, Faults.available(system)));
         others.removeIf(name -> words.stream().anyMatch(word -> word.split(":", 2)[0].equals(name)));
         if (!others.isEmpty()) {
             leftOut.add("faults that were not selected (add them with --faults): " + String.join(", ", others));
