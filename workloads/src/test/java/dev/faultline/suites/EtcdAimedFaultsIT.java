@@ -37,7 +37,9 @@ class EtcdAimedFaultsIT {
         List<Window> faults = run.faults().faults();
         assertThat(faults).hasSize(2).allMatch(window -> window.proof().proved());
         assertThat(faults.get(0).proof().summary()).startsWith("port 2380 responded on 0 of 4 links");
-        assertThat(faults.get(1).leaders()).hasSize(1).isNotEqualTo(faults.get(0).leaders());
+        assertThat(faults.get(1).leaders())
+                .hasSize(1)
+                .isNotEqualTo(faults.get(0).leaders());
         assertThat(faults.get(1).proof().summary()).containsPattern("member/wal/\\S+\\.wal");
     }
 }

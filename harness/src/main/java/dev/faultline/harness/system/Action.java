@@ -29,7 +29,8 @@ public final class Action {
     /** The name under which a provider is asked whether it {@code injects} all other actions. */
     public static final String COMMAND = "command";
 
-    private static final String NAME = "(?!(all|none|default|" + MAINTENANCE + "|" + COMMAND + ")$)[a-z][a-z0-9-]{0,39}";
+    private static final String NAME =
+            "(?!(all|none|default|" + MAINTENANCE + "|" + COMMAND + ")$)[a-z][a-z0-9-]{0,39}";
 
     /** What an action runs for one node. Steps run on threads of their own. */
     @FunctionalInterface

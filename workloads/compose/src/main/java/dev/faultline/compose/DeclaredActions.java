@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 /** Reads the setting {@code actions}: the user's own faults and maintenance actions. Reading runs no command. */
 final class DeclaredActions {
-    private static final List<String> KEYS =
-            List.of("type", "about", "run", "heal", "proof", "stops-node", "expected-logs", "target", "hold", "timeout");
+    private static final List<String> KEYS = List.of(
+            "type", "about", "run", "heal", "proof", "stops-node", "expected-logs", "target", "hold", "timeout");
 
     private final Setting section;
     private final int port;

@@ -99,7 +99,9 @@ class EveryOverlappingPairTest {
     @Test
     void every_allowed_pair_is_proved_and_valid_on_the_leaderless_cluster() throws Exception {
         everyPairIsValid(
-                new Leaderless(), shape -> shape.kind().name(), SEED.fork("leaderless").dice());
+                new Leaderless(),
+                shape -> shape.kind().name(),
+                SEED.fork("leaderless").dice());
     }
 
     /** @param trait each of its values occurs in the sample that runs at a reduced scale */

@@ -174,8 +174,9 @@ public final class VerdictRecords {
     }
 
     private String survived() {
-        List<Window> proved =
-                faults.faults().stream().filter(window -> !faults.excuses(window)).toList();
+        List<Window> proved = faults.faults().stream()
+                .filter(window -> !faults.excuses(window))
+                .toList();
         Map<String, List<Window>> kinds =
                 proved.stream().collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));
         List<String> each = kinds.values().stream().map(VerdictRecords::counted).toList();

@@ -224,7 +224,8 @@ public final class HuntCommand implements Callable<Integer> {
                 "--faults:", faults.isEmpty() && !stated.faults().isEmpty(),
                 "--targets:", targets.isEmpty() && !stated.targets().isEmpty(),
                 "--option", options.isEmpty() && !stated.options().isEmpty());
-        boolean fromFile = inFile.entrySet().stream().anyMatch(one -> one.getValue() && message.startsWith(one.getKey()));
+        boolean fromFile =
+                inFile.entrySet().stream().anyMatch(one -> one.getValue() && message.startsWith(one.getKey()));
         return fromFile ? system + ": x-faultline." + StatedGuarantees.KEY + ": " + message.substring(2) : message;
     }
 
