@@ -55,7 +55,8 @@ class HuntCommandIT {
         assertThat(record.faultsProved().get("kill")).isGreaterThan(5);
         assertThat(record.notCovered())
                 .anyMatch(line -> line.startsWith("workloads without a conclusive round") && line.contains("append"))
-                .anyMatch(line -> line.startsWith("faults that were not selected") && line.contains("clock"));
+                .anyMatch(line -> line.startsWith("faults that were not selected") && line.contains("clock"))
+                .noneMatch(line -> line.contains("partition+kill"));
         try (Stream<Path> files = Files.walk(results)) {
             assertThat(files).noneMatch(file -> file.endsWith("history.edn"));
         }

@@ -81,14 +81,25 @@ final class Healer {
         }
         records.healEnds(window, window.healEnd != null ? window.healEnd : clock.now());
         recoveryWatch.reset();
+        // The proof of a partition has to wait for datagrams, so an inspection before it takes no extra time.
+        boolean inspectsFirst = clock.isRealTime() && !window.fault.cut().isEmpty();
+        if (inspectsFirst) {
+            inspect(window);
+        }
         prove(window);
         window.injection = null; // else a run of days keeps all that each has measured with
         triggers.healed();
         if (active.isEmpty() && triggers.imminent().isEmpty()) {
             endGroup(window, ending);
         }
-        watch.check("after " + window.planned.name(), active.expectedDown());
+        if (!inspectsFirst) {
+            inspect(window);
+        }
         return window.planned.name() + (window.healEnd != null ? " healed" : " not healed");
+    }
+
+    private void inspect(FaultWindow healed) {
+        watch.check("after " + healed.planned.name(), active.expectedDown());
     }
 
     private void undo(FaultWindow window) {

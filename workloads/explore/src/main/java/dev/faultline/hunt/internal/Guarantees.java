@@ -176,6 +176,7 @@ public record Guarantees(
             leftOut.add("faults that this cluster or machine does not support: " + String.join(", ", impossible));
         }
         List<String> others = new ArrayList<>(Faults.namesOn(system, Faults.available(system)));
+        others.removeIf(name -> name.contains("+")); // A hunt combines faults itself.
         others.removeIf(name -> words.stream().anyMatch(word -> word.split(":", 2)[0].equals(name)));
         if (!others.isEmpty()) {
             leftOut.add("faults that were not selected (add them with --faults): " + String.join(", ", others));
