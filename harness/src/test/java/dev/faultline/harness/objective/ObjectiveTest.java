@@ -111,7 +111,8 @@ class ObjectiveTest {
                 null,
                 new AvailabilityFigures(
                         1, new Uptime(2, 3), Map.of("all", Map.of("p50.0", 2.5, "p99.0", 3000.0)), Map.of(), 0),
-                null);
+                null,
+                List.of());
     }
 
     private static FaultFigures recovered(String name, long millis) {

@@ -70,7 +70,8 @@ class FirstScreenTest {
                         List.of(),
                         null,
                         availability,
-                        null)));
+                        null,
+                        List.of())));
     }
 
     private static ParsedPage found(String checker, String verdict, String sentence, Map<String, Object> details)
