@@ -7,6 +7,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.systems.Door;
 import dev.faultline.systems.NoShell;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -29,7 +30,10 @@ class KafkaClientsTest {
         Options options = Options.resolve(KafkaClients.options(), Map.of());
         try (Door published = new Door("kafka", Socket::close)) {
             Node node = new Node(
-                    "n1", "172.18.0.2", new NoShell(), port -> new InetSocketAddress("127.0.0.1", published.port()));
+                    "n1",
+                    "172.18.0.2",
+                    new NoShell(),
+                    port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), published.port()));
             KafkaClients clients = new KafkaClients(any -> node.fromHere(9092));
             assertThatThrownBy(() -> clients.queues(node, options, Duration.ofSeconds(10)))
                     .hasMessageContaining("only through a published port");
