@@ -101,7 +101,7 @@ public final class TestOptions {
                 "A kind with weight 3 is injected three times as often as one with the default weight of 1.",
                 "KIND:SHAPE, such as disk:lose, injects only one variant (shape) of that kind.",
                 "KIND+KIND, such as pause+slow, makes these faults overlap.",
-                "An action of the system, such as etcd's compact, is also a KIND. The command list SYSTEM shows the"
+                "An action of the system, such as compact on etcd, is also a KIND. The command list SYSTEM shows the"
                         + " actions."
             })
     String faults = "";
