@@ -61,7 +61,10 @@ class StartupIT {
 
         @Override
         public void start(Node node, Cluster cluster, Options options, boolean fresh) {
-            node.shell().daemon("/var/log/program.log", COMMAND);
+            // The message names the node whose program is seen to end first, so the others must not end with n1's.
+            List<String> command =
+                    node.name().equals("n1") ? COMMAND : List.of("sh", "-c", "echo before; sleep 4; exit 3");
+            node.shell().daemon("/var/log/program.log", command);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.faultline.harness.cluster.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Containerized;
 import dev.faultline.harness.net.Delay;
 import dev.faultline.harness.net.Fate;
@@ -155,7 +156,7 @@ class SlowIT {
     }
 
     @Test
-    void a_half_open_connection_carries_nothing_and_is_not_closed_until_the_heal() {
+    void a_half_open_connection_carries_nothing_and_is_not_closed_until_the_heal(Cluster shared) {
         try (Held between = network.hold("n1", "n2")) {
             answered(between);
             network.impair(Links.between(List.of("n1"), List.of("n2")), new Impairment.HalfOpen());
@@ -165,9 +166,17 @@ class SlowIT {
                         .isTrue();
             }
             assertThat(between.fate().ending()).isEqualTo(Ending.HELD);
+            // If a request lies unread in the proxy's socket when the proxy closes it, the kernel sends a reset.
+            signalHolder(shared, "-STOP");
             network.unimpair(Links.between(List.of("n1"), List.of("n2")));
+            signalHolder(shared, "-CONT");
             assertThat(fate(between, f -> f.ending() != Ending.HELD).ending()).isEqualTo(Ending.CLOSED);
         }
+    }
+
+    private static void signalHolder(Cluster cluster, String signal) {
+        Shell shell = cluster.node("n1").shell();
+        shell.exec("pkill", signal, "-f", "^faultline-probe hold").orThrow();
     }
 
     private static void answered(Held held) {
