@@ -178,8 +178,11 @@ class LauncherTest {
         Checkout checkout = Checkout.onMacOs(folder);
         assertThat(said(checkout.start(own(checkout), "verify", "--systems")))
                 .startsWith("254 faultline: --systems: needs all, or names");
+        Path reports = Files.createDirectories(checkout.top().resolve(Checkout.MODULE + "/target/failsafe-reports"));
+        Path earlierFailures = Files.createFile(reports.resolve("failsafe-summary.xml"));
         assertThat(said(checkout.start(own(checkout), "verify", "--systems", "kafka,nats", "-Dx=y")))
                 .startsWith("0 ");
+        assertThat(earlierFailures).doesNotExist();
         assertThat(checkout.steps())
                 .satisfiesExactly(
                         step -> assertThat(step).contains(" -Pfast "),
