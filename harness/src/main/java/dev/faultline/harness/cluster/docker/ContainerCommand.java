@@ -2,22 +2,26 @@ package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.InspectExecResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** A command that runs in a container of somebody else's image: with its files, its environment and its user. */
 final class ContainerCommand {
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final int TIMED_OUT = 124;
+    private static final long PACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private ContainerCommand() {}
 
@@ -30,8 +34,8 @@ final class ContainerCommand {
                     .withAttachStderr(true)
                     .exec()
                     .getId();
-            boolean ended =
-                    client.execStartCmd(id).exec(output).awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            client.execStartCmd(id).exec(output);
+            boolean ended = awaitEnd(client, id, output, timeout);
             Long exit = client.inspectExecCmd(id).exec().getExitCodeLong();
             return new Shell.Result(
                     ended && exit != null ? exit.intValue() : TIMED_OUT, text(output.out), text(output.err));
@@ -44,6 +48,24 @@ final class ContainerCommand {
         }
     }
 
+    /** If the container stops, the engine may leave the command's output open, so this also asks whether the command runs. */
+    private static boolean awaitEnd(DockerClient client, String id, Output output, Duration timeout)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!output.closed.await(Math.min(PACE_NANOS, deadline - System.nanoTime()), TimeUnit.NANOSECONDS)) {
+            if (System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            InspectExecResponse state = client.inspectExecCmd(id).exec();
+            if (output.started && Boolean.FALSE.equals(state.isRunning()) && state.getExitCodeLong() != null) {
+                break;
+            }
+        }
+        output.awaitCompletion(
+                PACE_NANOS, TimeUnit.NANOSECONDS); // Takes the last output, and throws the stream's error.
+        return true;
+    }
+
     private static String text(ByteArrayOutputStream bytes) {
         synchronized (bytes) {
             return bytes.toString(StandardCharsets.UTF_8);
@@ -53,6 +75,24 @@ final class ContainerCommand {
     private static final class Output extends ResultCallback.Adapter<Frame> {
         private final ByteArrayOutputStream out = new ByteArrayOutputStream();
         private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        private final CountDownLatch closed = new CountDownLatch(1);
+        private volatile boolean started;
+
+        @Override
+        public void onStart(Closeable stream) {
+            super.onStart(stream);
+            started = true;
+        }
+
+        /** The library calls this when the stream has ended or failed. */
+        @Override
+        public void close() throws IOException {
+            try {
+                super.close();
+            } finally {
+                closed.countDown();
+            }
+        }
 
         @Override
         public void onNext(Frame frame) {
