@@ -61,8 +61,8 @@ final class ContainerCommand {
                 break;
             }
         }
-        output.awaitCompletion(
-                PACE_NANOS, TimeUnit.NANOSECONDS); // Takes the last output, and throws the stream's error.
+        // This waits for the last output, and throws the stream's error if there was one.
+        output.awaitCompletion(PACE_NANOS, TimeUnit.NANOSECONDS);
         return true;
     }
 
