@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -51,9 +52,10 @@ final class ContainerCommand {
     /** If the container stops, the engine may leave the command's output open, so this also asks whether the command runs. */
     private static boolean awaitEnd(DockerClient client, String id, Output output, Duration timeout)
             throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!output.closed.await(Math.min(PACE_NANOS, deadline - System.nanoTime()), TimeUnit.NANOSECONDS)) {
-            if (System.nanoTime() - deadline >= 0) {
+        Clock clock = Clock.system();
+        long deadline = clock.nanos() + timeout.toNanos();
+        while (!output.closed.await(Math.min(PACE_NANOS, deadline - clock.nanos()), TimeUnit.NANOSECONDS)) {
+            if (clock.nanos() - deadline >= 0) {
                 return false;
             }
             InspectExecResponse state = client.inspectExecCmd(id).exec();
