@@ -2,6 +2,7 @@ package dev.faultline.harness.system;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Topology;
 import java.util.Optional;
 
 /** A system in which one node leads. */
@@ -9,4 +10,9 @@ public interface HasLeader {
 
     /** The node that leads now, as far as the nodes that answer agree. */
     Optional<Node> leader(Cluster cluster);
+
+    /** The node that leads one group of the system's topology. Override this if several groups have a leader. */
+    default Optional<Node> leader(Cluster cluster, Topology.Group group) {
+        return leader(cluster).filter(node -> group.nodes().contains(node.name()));
+    }
 }

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -50,6 +51,11 @@ public interface SystemUnderTest {
     default void requireConsistent(Options options) {}
 
     Ports ports();
+
+    /** How these nodes form services and groups. By default all nodes are alike, and clients connect to each of them. */
+    default Topology topology(List<String> nodes) {
+        return Topology.NONE;
+    }
 
     /** The host settings that it needs on the node with this name. */
     default HostSettings hostSettings(String node) {
