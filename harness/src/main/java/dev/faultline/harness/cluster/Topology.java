@@ -42,11 +42,18 @@ public record Topology(List<Member> members, List<Group> groups, List<String> en
      * @param quorum how many connected members the group needs in order to serve
      * @param calls the groups to which its members send requests
      * @param hasLeader whether the system can say which member leads
+     * @param hasData whether its members have a data directory, which disk faults need
      */
-    public record Group(String name, List<String> nodes, int quorum, List<String> calls, boolean hasLeader) {
+    public record Group(
+            String name, List<String> nodes, int quorum, List<String> calls, boolean hasLeader, boolean hasData) {
         public Group {
             nodes = List.copyOf(nodes);
             calls = List.copyOf(calls);
+        }
+
+        /** A group without a data directory. */
+        public Group(String name, List<String> nodes, int quorum, List<String> calls, boolean hasLeader) {
+            this(name, nodes, quorum, calls, hasLeader, false);
         }
     }
 
@@ -60,6 +67,11 @@ public record Topology(List<Member> members, List<Group> groups, List<String> en
 
     public Optional<Group> groupOf(String node) {
         return groups.stream().filter(group -> group.nodes().contains(node)).findFirst();
+    }
+
+    /** Those of these nodes that clients connect to. */
+    public List<String> entryAmong(List<String> nodes) {
+        return entry.isEmpty() ? nodes : nodes.stream().filter(entry::contains).toList();
     }
 
     /** The name that users see for a node: that of its service, or else the node's own. */

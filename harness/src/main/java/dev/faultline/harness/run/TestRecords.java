@@ -72,7 +72,8 @@ final class TestRecords {
                 test.plan().hold().map(TestRecords::seconds).orElse(null),
                 seconds(test.slowAfter()),
                 secrets.variables(test.command()),
-                test.safetyOnly());
+                test.safetyOnly(),
+                test.system().topology(nodes));
     }
 
     private static double seconds(Duration duration) {

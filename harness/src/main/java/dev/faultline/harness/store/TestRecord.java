@@ -3,6 +3,7 @@ package dev.faultline.harness.store;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.faultline.harness.cluster.Topology;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param slowAfterSeconds an operation that takes longer counts as down; null for what the system sets
  * @param variables the environment variables that the test depends on; {@code command} sets them
  * @param safetyOnly whether progress was required between faults instead of during them; stored only if true
+ * @param topology the services and groups of the nodes; stored only if the system has any
  */
 public record TestRecord(
         long seed,
@@ -53,7 +55,10 @@ public record TestRecord(
         @Nullable Double faultHoldSeconds,
         @Nullable Double slowAfterSeconds,
         RecordedVariables variables,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean safetyOnly) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean safetyOnly,
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoTopology.class)
+        Topology topology) {
     public TestRecord {
         requireNonNull(system, "system is missing");
         requireNonNull(workload, "workload is missing");
@@ -64,6 +69,63 @@ public record TestRecord(
         requireNonNull(environment, "environment is missing");
         objectives = objectives == null ? List.of() : List.copyOf(objectives);
         variables = variables == null ? RecordedVariables.NONE : variables;
+        topology = topology == null ? Topology.NONE : topology;
+    }
+
+    /** A test of a system whose nodes are all alike. */
+    public TestRecord(
+            long seed,
+            String faultline,
+            String system,
+            String version,
+            String workload,
+            String provider,
+            List<String> nodes,
+            int concurrency,
+            double rate,
+            double timeLimitSeconds,
+            List<String> faults,
+            double faultIntervalSeconds,
+            double opTimeoutSeconds,
+            double recoveryTimeSeconds,
+            Map<String, String> options,
+            String startedAt,
+            long originNanos,
+            Map<String, String> environment,
+            String command,
+            @Nullable String expect,
+            List<String> objectives,
+            @Nullable Double faultHoldSeconds,
+            @Nullable Double slowAfterSeconds,
+            RecordedVariables variables,
+            boolean safetyOnly) {
+        this(
+                seed,
+                faultline,
+                system,
+                version,
+                workload,
+                provider,
+                nodes,
+                concurrency,
+                rate,
+                timeLimitSeconds,
+                faults,
+                faultIntervalSeconds,
+                opTimeoutSeconds,
+                recoveryTimeSeconds,
+                options,
+                startedAt,
+                originNanos,
+                environment,
+                command,
+                expect,
+                objectives,
+                faultHoldSeconds,
+                slowAfterSeconds,
+                variables,
+                safetyOnly,
+                Topology.NONE);
     }
 
     /** A test that requires progress during faults. */
@@ -292,6 +354,7 @@ public record TestRecord(
                 faultHoldSeconds,
                 slowAfterSeconds,
                 variables,
-                safetyOnly);
+                safetyOnly,
+                topology);
     }
 }

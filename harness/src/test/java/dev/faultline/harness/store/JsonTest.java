@@ -3,6 +3,8 @@ package dev.faultline.harness.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -113,6 +115,28 @@ class JsonTest {
                                         List.of(new VerdictRecord.Cited(16, "lost", true)))),
                         Map.of("read", new Counts(1, 2, 3)),
                         12));
+    }
+
+    @Test
+    void a_test_stores_its_topology_only_if_it_has_one() throws IOException {
+        Path file = folder.resolve("test.json");
+        Json.write(file, records().findFirst().orElseThrow());
+        String plain = Files.readString(file);
+        assertThat(plain).doesNotContain("topology");
+        assertThat(Json.read(file, TestRecord.class).topology()).isEqualTo(Topology.NONE);
+
+        Files.writeString(file, plain.replace("\"seed\"", """
+                "topology": {
+                  "members": [{"node": "n1", "name": "db-2", "service": "db", "ports": {"client": [1], "peer": [2]}}],
+                  "groups": [{"name": "store", "nodes": ["n1"], "quorum": 1, "calls": [], "hasLeader": true}],
+                  "entry": ["n1"]},
+                "seed\""""));
+        Json.write(file, Json.read(file, TestRecord.class));
+        assertThat(Json.read(file, TestRecord.class).topology())
+                .isEqualTo(new Topology(
+                        List.of(new Topology.Member("n1", "db-2", "db", null, Ports.client(1).peer(2))),
+                        List.of(new Topology.Group("store", List.of("n1"), 1, List.of(), true)),
+                        List.of("n1")));
     }
 
     @ParameterizedTest
