@@ -111,6 +111,15 @@ public interface Workload<S extends Service> {
         return 1;
     }
 
+    /**
+     * Whether a client may move to another node between two operations, as the option {@code routing} makes it do. The
+     * client then has a new connection and a new process number, and its generator is not informed. Final operations
+     * always go to the client's own node. Default: no.
+     */
+    default boolean canBeRouted(Options options) {
+        return false;
+    }
+
     /** The endless stream of operations during the faults. The runner sets its rate and duration. */
     Generator operations(Shape shape, Options options);
 

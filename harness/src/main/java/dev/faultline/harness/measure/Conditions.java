@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param slowAfter an operation that takes longer counts as down
  * @param level the consistency level that an operation requested; null where all clients request the same
  * @param loadPerProcessor the load average of the machine that ran clients and nodes, divided by its processors; 0 when unknown
+ * @param routed whether clients move between nodes. A node may then get no operations at all, so recovery is measured for
+ *     all clients together
  */
 public record Conditions(
         int clients,
@@ -25,8 +27,21 @@ public record Conditions(
         long limit,
         Duration slowAfter,
         Function<Operation, @Nullable String> level,
-        double loadPerProcessor) {
+        double loadPerProcessor,
+        boolean routed) {
     /** For a history that comes without its test. */
     public static final Conditions UNKNOWN =
             new Conditions(0, 0, 0, Long.MAX_VALUE, Duration.ofSeconds(1), operation -> null, 0);
+
+    /** For clients that stay with their nodes. */
+    public Conditions(
+            int clients,
+            double rate,
+            long from,
+            long limit,
+            Duration slowAfter,
+            Function<Operation, @Nullable String> level,
+            double loadPerProcessor) {
+        this(clients, rate, from, limit, slowAfter, level, loadPerProcessor, false);
+    }
 }

@@ -45,12 +45,11 @@ final class FaultMeasurement {
     }
 
     /** @param loss of acknowledged mutations, as far as known */
-    FaultFigures figures(@Nullable Loss loss, SideModel models) {
+    FaultFigures figures(@Nullable Loss loss, PartitionSides sides) {
         Failover failover = leaders.failover(episode, until);
         Outage outage = new Outage(calls, start, until);
         Recovered recovery = recoveries.longest();
         List<Phase> phases = recoveries.phases();
-        PartitionSides sides = new PartitionSides(calls, time, models);
         return new FaultFigures(
                 episode.name(),
                 episode.first().inEffectAt(),

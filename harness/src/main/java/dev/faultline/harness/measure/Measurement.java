@@ -65,7 +65,7 @@ public record Measurement(
     public MetricsRecord of(History history, History service, FaultsRecord faults, Conditions conditions) {
         CallTable calls = calls(service, conditions);
         ClientTime time = new ClientTime(calls, conditions.clients(), conditions.limit());
-        List<FaultFigures> figures = figures(service, calls, time, faults.faults());
+        List<FaultFigures> figures = figures(service, calls, time, faults.faults(), conditions.routed());
         Set<String> local = functions(history);
         local.removeAll(functions(service));
         CallTable sent = local.isEmpty() ? calls : calls(history, conditions);
@@ -120,7 +120,8 @@ public record Measurement(
         return took / 1e9;
     }
 
-    private List<FaultFigures> figures(History history, CallTable calls, ClientTime time, List<Window> windows) {
+    private List<FaultFigures> figures(
+            History history, CallTable calls, ClientTime time, List<Window> windows, boolean routed) {
         if (windows.isEmpty()) {
             return List.of();
         }
@@ -128,13 +129,15 @@ public record Measurement(
         List<Loss> charged = losses == null ? List.of() : new ChargedLosses(losses).of(windows);
         List<Episode> episodes = Episode.of(windows);
         List<FaultFigures> figures = new ArrayList<>();
+        CallTable seen = routed ? calls.asOneNode() : calls;
+        PartitionSides sides = new PartitionSides(calls, time, models);
         long previousHeal = -1;
         for (int i = 0; i < episodes.size(); i++) {
             Episode episode = episodes.get(i);
             long until = Math.min(calls.lastMutation(), Episode.nextStart(episodes, i));
             FaultMeasurement fault = new FaultMeasurement(
-                    calls, time, leaders, episode, previousHeal, Math.max(until, episode.injectStart()));
-            FaultFigures clients = fault.figures(null, models);
+                    seen, time, leaders, episode, previousHeal, Math.max(until, episode.injectStart()));
+            FaultFigures clients = fault.figures(null, sides);
             Loss loss = lostWrites == null ? charged.get(i) : loss(lostWrites, previousHeal, clients);
             figures.add(loss == null ? clients : clients.with(loss));
             previousHeal = Objects.requireNonNullElse(episode.healEnd(), CallTable.NEVER);

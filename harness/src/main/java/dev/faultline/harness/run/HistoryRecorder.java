@@ -13,32 +13,33 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the history as it happens, and counts. */
 final class HistoryRecorder implements Recorder, AutoCloseable {
     private final HistoryWriter writer;
-    /** For each node what an event says of it. */
-    private final List<Map<Keyword, String>> nodes;
+    /** By node, what an event says about it. */
+    private final Map<String, Map<Keyword, String>> nodes = new HashMap<>();
 
+    private final IntFunction<String> nodeOfThread;
     private final boolean flushes;
     private final Levels levels;
     private final long[] counts = new long[Completion.Outcome.values().length];
     private long index;
 
     HistoryRecorder(Path file, List<String> nodes) {
-        this(file, nodes, true, (thread, function) -> null);
+        this(file, thread -> nodes.get(nodeOf(thread, nodes.size())), true, (thread, function) -> null);
     }
 
     /** @param flushes not needed on virtual time: what a killed harness does not leave there can be had again by the seed */
-    HistoryRecorder(Path file, List<String> nodes, boolean flushes, Levels levels) {
+    HistoryRecorder(Path file, IntFunction<String> nodeOfThread, boolean flushes, Levels levels) {
         this.flushes = flushes;
         this.levels = levels;
-        this.nodes = nodes.stream()
-                .map(node -> Collections.singletonMap(Keyword.of("node"), node))
-                .toList();
+        this.nodeOfThread = nodeOfThread;
         try {
             this.writer = HistoryWriter.buffered(file);
         } catch (IOException e) {
@@ -52,7 +53,7 @@ final class HistoryRecorder implements Recorder, AutoCloseable {
         String told(int thread, String function);
     }
 
-    /** The node that a process's thread talks to. */
+    /** The number of a thread's own node. */
     static int nodeOf(int thread, int nodes) {
         return thread % nodes;
     }
@@ -94,13 +95,18 @@ final class HistoryRecorder implements Recorder, AutoCloseable {
                 value,
                 nanos,
                 error,
-                fault ? Map.of() : nodes.get(nodeOf(invocation.thread(), nodes.size())));
+                fault ? Map.of() : node(invocation.thread()));
         String level = fault ? null : levels.told(invocation.thread(), invocation.function());
         try {
             writer.append(level == null ? event : event.with(ClientLevels.KEY, level));
         } catch (IOException e) {
             throw unwritten(e);
         }
+    }
+
+    private Map<Keyword, String> node(int thread) {
+        return nodes.computeIfAbsent(
+                nodeOfThread.apply(thread), node -> Collections.singletonMap(Keyword.of("node"), node));
     }
 
     @Override

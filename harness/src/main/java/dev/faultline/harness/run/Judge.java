@@ -31,6 +31,7 @@ import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.judge.DamagedData;
 import dev.faultline.harness.run.judge.Earlier;
 import dev.faultline.harness.run.judge.Ending;
@@ -185,6 +186,7 @@ public final class Judge {
         Conditions conditions = RunConditions.of(
                 test,
                 !Files.exists(folder.asked()),
+                Routing.of(system, workload, options) != Routing.PINNED,
                 since,
                 system.slowAfter(),
                 levels,

@@ -29,6 +29,9 @@ final class Phases {
     /** A machine that has other work wakes a thread so much later than it was asked to. */
     private static final Duration OVERSLEPT = Duration.ofMillis(5);
 
+    /** The operation that ends the load and waits for recovery. The final operations follow it. */
+    static final String RECOVER = "recover";
+
     private Phases() {}
 
     /** @param faults the operations of the faults' process, given the time that they must fit into */
@@ -67,7 +70,7 @@ final class Phases {
                                 onFaults(phases(faults.apply(limit.multipliedBy(OVERTIME)), sleep(LAST_LOOK))),
                                 onClients(load))
                         : together(onClients(load.timeLimit(limit)), onFaults(faults.apply(limit))),
-                onFaults(once(new Operation("recover", null))),
+                onFaults(once(new Operation(RECOVER, null))),
                 onClients(finalOperations));
     }
 

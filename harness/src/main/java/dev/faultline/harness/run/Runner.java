@@ -19,6 +19,9 @@ import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
+import dev.faultline.harness.run.internal.routing.RouteChecks;
+import dev.faultline.harness.run.internal.routing.Router;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -221,6 +224,9 @@ public final class Runner {
         List<Node> nodes = List.copyOf(cluster.nodes());
         Watch watch = new Watch(field);
         TestRecords records = TestRecords.about(test, provider, cluster);
+        Router router = new Router(nodes, test.shape().clients());
+        Routing routing = Routing.of(test.system(), test.workload(), test.options());
+        RouteChecks checks = new RouteChecks(routing, test.system(), cluster, nodes, router);
         Scheduler scheduler = execution.scheduler();
         Json.write(folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
         test.system().origin().ifPresent(this::keep);
@@ -229,18 +235,21 @@ public final class Runner {
         }
         FaultProcess faults = new FaultProcess(
                 field, watch, this::quorum, test.plan(), test.recoveryTime(), folder, scheduler.origin());
-        try (HistoryRecorder recorder =
-                        new HistoryRecorder(folder.history(), cluster.names(), execution.isRealTime(), levels::told);
+        try (checks;
+                HistoryRecorder recorder = new HistoryRecorder(
+                        folder.history(), thread -> router.node(thread).name(), execution.isRealTime(), levels::told);
                 EarlyEnd heard = EarlyEnd.of(test, recorder, execution, scheduler, folder, progress, this::stop);
                 Observing observation = execution.observe(cluster, test.system(), folder, scheduler);
                 FaultInvoker faultInvoker = execution.faults(faults, scheduler);
-                Clients clients = execution.clients(clients(nodes), test.opTimeout(), GRACE, scheduler)) {
+                Clients clients = execution.clients(clients(router), test.opTimeout(), GRACE, scheduler)) {
             // A simulated history must not depend on the secrets of other systems that this process has read.
             Recorder told = execution.isRealTime()
                     ? new MaskedErrors(heard, test.workload().answers())
                     : heard;
+            RoutedClients routed = new RoutedClients(router, test.shape().clients(), told, clients);
             Interpreter interpreter = new Interpreter(
-                    scheduler, test.seed().fork("operations"), test.shape().clients(), clients, faultInvoker, told);
+                    scheduler, test.seed().fork("operations"), test.shape().clients(), routed, faultInvoker, routed);
+            checks.start(execution, scheduler);
             tick(scheduler, interpreter, recorder, faults, false);
             interpreter.run(Phases.of(test, execution.isRealTime(), faults::operations));
             if (stopped) {
@@ -268,9 +277,8 @@ public final class Runner {
         }
     }
 
-    private ClientProcess.Factory clients(List<Node> nodes) {
-        return (process, thread) ->
-                connections.open(nodes.get(HistoryRecorder.nodeOf(thread, nodes.size())), thread, test.opTimeout());
+    private ClientProcess.Factory clients(Router router) {
+        return (process, thread) -> connections.open(router.node(thread), thread, test.opTimeout());
     }
 
     /** Ten times a second: tells how the run stands, and ends it once that was asked for. */

@@ -6,6 +6,7 @@ import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.asked.AskedFile;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.words.Allowed;
 import dev.faultline.harness.run.words.CommandWords;
 import dev.faultline.harness.run.words.FaultWords;
@@ -368,7 +369,9 @@ public final class TestBuilder {
 
     private Options chosenOptions() {
         Options declared = Allowed.options(options, system, workload);
-        return declared.withDefaults(workload.defaults(system, declared));
+        Options chosen = declared.withDefaults(workload.defaults(system, declared));
+        Routing.of(system, workload, chosen).requireFits(system, workload, chosen, nodes);
+        return chosen;
     }
 
     /** With the operations of the schedule, where it says what clients do too. */

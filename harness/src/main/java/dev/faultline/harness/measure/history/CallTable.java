@@ -80,10 +80,23 @@ public final class CallTable {
             if (operation.invokedAt() >= 0) {
                 boolean load = loadRanks < 0 ? operation.invokedAt() < limit : operation.invokedRank() < loadRanks;
                 table.place[table.size] = place;
-                table.add(operation, readsOnly || !reads.contains(operation.function()), load, answers);
+                boolean mutation = readsOnly || !reads.contains(operation.function());
+                String node = operation.node() == null ? "" : operation.node();
+                table.add(operation, node, mutation, load, Reply.to(operation, answers));
             }
         }
         table.spans = new Spans(table.size, table::invokedAt, table::completedAt);
+        return table;
+    }
+
+    /** The same calls as if one node had got them all, which is how clients behind a proxy see a system. */
+    public CallTable asOneNode() {
+        CallTable table = new CallTable(operations, slowAfter);
+        for (int call = 0; call < size; call++) {
+            table.place[call] = place[call];
+            table.add(operation(call), "", mutates[call], call < loadSize, reply(call));
+        }
+        table.spans = spans;
         return table;
     }
 
@@ -98,13 +111,13 @@ public final class CallTable {
         return -1;
     }
 
-    private void add(Operation operation, boolean mutation, boolean load, Set<String> answers) {
+    private void add(Operation operation, String nodeName, boolean mutation, boolean load, Reply answer) {
         process[size] = operation.process().name() instanceof Long number ? number : 0;
         loadSize = load ? size + 1 : loadSize;
         invokedAt[size] = operation.invokedAt();
         completedAt[size] = operation.completedAt() < 0 ? NEVER : operation.completedAt();
-        node[size] = number(operation.node() == null ? "" : operation.node());
-        reply[size] = (byte) Reply.to(operation, answers).ordinal();
+        node[size] = number(nodeName);
+        reply[size] = (byte) answer.ordinal();
         mutates[size] = mutation;
         lastMutation = mutation && load
                 ? Math.max(lastMutation, Math.max(operation.invokedAt(), operation.completedAt()))

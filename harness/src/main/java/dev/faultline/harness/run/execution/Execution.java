@@ -30,6 +30,13 @@ public interface Execution {
 
     Observing observe(Cluster cluster, SystemUnderTest system, RunFolder folder, Scheduler scheduler);
 
+    /**
+     * Runs an action now and then once per interval. On virtual time the action must let no time pass.
+     *
+     * @return stops the repetition
+     */
+    Runnable repeat(String name, Duration interval, Runnable action, Scheduler scheduler);
+
     /** Whether it takes the time of people. */
     boolean isRealTime();
 

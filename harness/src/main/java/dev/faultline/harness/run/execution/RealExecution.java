@@ -6,6 +6,7 @@ import dev.faultline.harness.client.ThreadedClients;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.metrics.Observation;
 import dev.faultline.harness.metrics.Observing;
+import dev.faultline.harness.metrics.sampling.Repeated;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.fault.FaultThread;
@@ -41,6 +42,11 @@ record RealExecution(Clock clock) implements Execution {
     @Override
     public Observing observe(Cluster cluster, SystemUnderTest system, RunFolder folder, Scheduler scheduler) {
         return new Observation(cluster, system, folder, clock, scheduler.origin());
+    }
+
+    @Override
+    public Runnable repeat(String name, Duration interval, Runnable action, Scheduler scheduler) {
+        return new Repeated(name, interval, clock, action)::end;
     }
 
     @Override

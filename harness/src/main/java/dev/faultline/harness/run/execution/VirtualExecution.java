@@ -19,6 +19,7 @@ import dev.faultline.harness.time.Scheduler;
 import dev.faultline.harness.time.VirtualTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** On virtual time, all of it in tasks of one thread. */
 record VirtualExecution(VirtualTime time) implements Execution {
@@ -46,6 +47,20 @@ record VirtualExecution(VirtualTime time) implements Execution {
     @Override
     public Observing observe(Cluster cluster, SystemUnderTest system, RunFolder folder, Scheduler scheduler) {
         return new SimulatedObservation(cluster, system, folder, scheduler);
+    }
+
+    @Override
+    public Runnable repeat(String name, Duration interval, Runnable action, Scheduler scheduler) {
+        AtomicBoolean stopped = new AtomicBoolean();
+        scheduler.execute(() -> repeat(interval, action, scheduler, stopped));
+        return () -> stopped.set(true);
+    }
+
+    private static void repeat(Duration interval, Runnable action, Scheduler scheduler, AtomicBoolean stopped) {
+        if (!stopped.get()) {
+            action.run();
+            scheduler.at(scheduler.nanos() + interval.toNanos(), () -> repeat(interval, action, scheduler, stopped));
+        }
     }
 
     @Override

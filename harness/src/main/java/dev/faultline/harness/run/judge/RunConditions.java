@@ -22,12 +22,14 @@ public final class RunConditions {
 
     /**
      * @param paced false where a schedule gave each operation its time, so that no rate was requested
+     * @param routed whether clients moved between nodes
      * @param since the moment from which the history has every operation
      * @param slowAfter the system's own, which counts for a run that stored none
      */
     public static Conditions of(
             TestRecord test,
             boolean paced,
+            boolean routed,
             long since,
             Duration slowAfter,
             AskedLevels levels,
@@ -42,7 +44,8 @@ public final class RunConditions {
                         ? slowAfter
                         : Duration.ofNanos(Math.round(test.slowAfterSeconds() * 1e9)),
                 levels.mixed().isEmpty() ? operation -> null : levels.of(),
-                loadPerProcessor(test, samples, limit));
+                loadPerProcessor(test, samples, limit),
+                routed);
     }
 
     /** Only containers report the load of this machine. */

@@ -6,12 +6,12 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What the single words about a test may be. Any other throws an {@link IllegalArgumentException}: one line that names the option and what is allowed. */
 public final class Allowed {
@@ -73,8 +73,7 @@ public final class Allowed {
     /** Those of the system and the workload: as given, else as they are by default. */
     public static Options options(Map<String, String> given, SystemUnderTest system, Workload<?> workload) {
         Options resolved = Options.resolve(
-                Stream.concat(system.options().stream(), workload.options(system).stream())
-                        .toList(),
+                Routing.withOptionsOf(system, workload, given.keySet()),
                 new SecretOptions(system).read(given, System.getenv()));
         try {
             system.requireConsistent(resolved);

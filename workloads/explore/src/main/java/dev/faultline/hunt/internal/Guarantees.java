@@ -10,6 +10,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.words.Allowed;
 import dev.faultline.harness.run.words.FaultWords;
 import dev.faultline.harness.system.NodeRange;
@@ -96,8 +97,7 @@ public record Guarantees(
 
     /** The options that the system or this workload declares, if it allows their values. */
     private Map<String, String> accepted(SystemUnderTest system, Workload<?> workload) {
-        List<Option> declared = Stream.concat(system.options().stream(), workload.options(system).stream())
-                .toList();
+        List<Option> declared = Routing.withOptionsOf(system, workload, options.keySet());
         Map<String, String> accepted = new TreeMap<>(options);
         accepted.entrySet().removeIf(option -> !accepts(declared, option));
         return accepted;

@@ -168,6 +168,11 @@ public final class Bank implements Workload<Accounts> {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         return new BankChecker(options.number("accounts"), options.number("balance"));
     }

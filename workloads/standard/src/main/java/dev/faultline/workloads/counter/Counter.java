@@ -161,6 +161,11 @@ public final class Counter implements Workload<Counters> {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         return withinBounds(options)
                 ? new CounterBoundsChecker()

@@ -260,6 +260,11 @@ public final class Register implements Workload<Registers> {
 
     /** A read that returns nil has observed an empty register. If the key was written, that is a lost write. */
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         return options.get(CONSISTENCY.name()).equals(Regularity.NAME)
                 ? Regularity.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE)

@@ -127,6 +127,11 @@ public final class Sessions implements Workload<Registers> {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         String asked = options.get(CONSISTENCY);
         return asked.equals(CONVERGENCE)

@@ -131,6 +131,11 @@ public final class GrowOnlySet implements Workload<Sets> {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         return switch (Demand.of(options)) {
             case ANY, AGREE -> new SetChecker().inSomeLastRead();

@@ -107,6 +107,11 @@ public final class SetFull implements Workload<Sets> {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         // Whoever may read late has lost something only if it is missing in the end.
         return isLate(options) ? new SetChecker().inSomeLastRead() : new SetFullChecker().freshReads();

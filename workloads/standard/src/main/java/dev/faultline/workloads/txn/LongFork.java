@@ -93,6 +93,11 @@ public final class LongFork extends RowWorkload {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return WriteNodes.allWrite(options);
+    }
+
+    @Override
     public Checker checker(Options options) {
         return new EnoughEvidence(new LongForkChecker(), (history, found) -> lack(history));
     }

@@ -59,6 +59,11 @@ public final class Monotonic extends RowWorkload {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return WriteNodes.allWrite(options);
+    }
+
+    @Override
     public Checker checker(Options options) {
         MonotonicChecker checker = new MonotonicChecker();
         return new EnoughEvidence(

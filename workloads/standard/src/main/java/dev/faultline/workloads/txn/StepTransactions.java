@@ -50,6 +50,11 @@ public abstract class StepTransactions implements Workload<Transactions> {
     protected abstract Checker checker(Isolation level);
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return WriteNodes.allWrite(options);
+    }
+
+    @Override
     public final List<Option> options() {
         String preset = Isolation.SERIALIZABLE.word();
         Option consistency = Option.oneOf(

@@ -42,6 +42,11 @@ public final class UniqueIds extends RowWorkload {
     }
 
     @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
     public Checker checker(Options options) {
         return new EnoughEvidence(new UniqueIdsChecker(), (history, found) -> lack(history));
     }

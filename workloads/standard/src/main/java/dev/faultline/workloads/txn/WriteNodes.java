@@ -21,6 +21,10 @@ record WriteNodes(long count, int nodes) {
         return new WriteNodes(options.number(OPTION.name()), shape.nodes());
     }
 
+    static boolean allWrite(Options options) {
+        return options.number(OPTION.name()) == 0;
+    }
+
     boolean isRestricted() {
         return count > 0;
     }

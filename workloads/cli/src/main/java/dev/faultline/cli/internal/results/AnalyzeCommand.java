@@ -11,6 +11,7 @@ import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Telling;
+import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,8 +67,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
                 : Words.lookUp("test.json, system", "system", test.system(), known.systems());
         Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
         Options options = Options.resolve(
-                Stream.concat(system.options().stream(), workload.options(system).stream())
-                        .toList(),
+                Routing.withOptionsOf(system, workload, test.options().keySet()),
                 test.options());
         Clock clock = Clock.system();
         VerdictRecord verdict = new Judge(system, workload, options, clock).judge(folder);
