@@ -73,8 +73,8 @@ public final class DockerSource implements ProviderSource {
         }
         return new DockerProvider(
                 new dev.faultline.harness.cluster.docker.Images(images.node(image), images.toxiproxy()),
-                images.ryuk(),
-                clock);
+                clock,
+                node -> Provisioner.ofThisMachine().withTierPrograms(node, progress(steps)));
     }
 
     /**
@@ -83,22 +83,23 @@ public final class DockerSource implements ProviderSource {
      * @param systems whose images on top of the node image are needed as well
      */
     public static Images images(Collection<String> systems, Steps steps) {
-        return Provisioner.ofThisMachine()
-                .provision(
-                        new Progress() {
-                            @Override
-                            public void done(Step step) {
-                                steps.step(
-                                        step.name(),
-                                        step.cached() ? "cached: " + step.detail() : step.detail(),
-                                        step.millis());
-                            }
+        return Provisioner.ofThisMachine().provision(progress(steps), systems);
+    }
 
-                            @Override
-                            public void working(String name, String activity) {
-                                steps.working(name, activity);
-                            }
-                        },
-                        systems);
+    private static Progress progress(Steps steps) {
+        return new Progress() {
+            @Override
+            public void done(Step step) {
+                steps.step(
+                        step.name(),
+                        step.cached() ? "cached: " + step.detail() : step.detail(),
+                        step.millis());
+            }
+
+            @Override
+            public void working(String name, String activity) {
+                steps.working(name, activity);
+            }
+        };
     }
 }

@@ -62,6 +62,16 @@ public interface Provider {
     }
 
     /**
+     * A provider whose nodes have the programs that faults between tiers need: nftables, conntrack, HAProxy and dnsdist.
+     *
+     * @throws ProviderException if that is not available here
+     */
+    default Provider withTierPrograms() {
+        throw new ProviderException(
+                "provider " + name() + " does not support reply, http, dns and scale faults: leave them out", null);
+    }
+
+    /**
      * A provider whose nodes may mount the fault-injecting file system.
      *
      * @throws ProviderException if that is not available here

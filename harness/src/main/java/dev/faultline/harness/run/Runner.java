@@ -9,6 +9,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.fault.disk.NodeDisk;
+import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.metrics.Observing;
 import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.operation.Completion.Outcome;
@@ -129,6 +130,7 @@ public final class Runner {
             }
             Execution execution = Execution.on(cluster, clock);
             Field field = new Field(cluster, test.system(), test.options(), execution.clock());
+            TierFaults.prepare(field, test.plan());
             start(field);
             if (execution.isRealTime() && WarmUp.isWorthIt(test.shape())) {
                 new WarmUp(connections, clock, () -> stopped).before(test.shape(), cluster, progress);
@@ -153,7 +155,7 @@ public final class Runner {
         Provider seeded = any.seeded(test.seed().fork("world")).withHosts(test.system()::hostSettings);
         Provider distant = test.latency() == null ? seeded : seeded.withLatency(test.latency());
         boolean mounts = DiskFault.in(test.plan()) || test.system() instanceof MountsFileSystems;
-        return mounts ? distant.withFailingDisks() : distant;
+        return TierFaults.equip(mounts ? distant.withFailingDisks() : distant, test.plan(), test.system());
     }
 
     /** Elections do not fit into networks that are too slow for them, and whoever chose the network is to think of it. */

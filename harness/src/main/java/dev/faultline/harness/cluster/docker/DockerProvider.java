@@ -12,6 +12,8 @@ import dev.faultline.harness.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes clusters of containers on this machine's Docker engine. Nodes are reached at their own addresses, or by ports published on the
@@ -25,6 +27,7 @@ public final class DockerProvider implements Provider {
     private final Clock clock;
     private final boolean disks;
     private final Function<String, HostSettings> hosts;
+    private final @Nullable UnaryOperator<String> addTierPrograms;
 
     /**
      * Nothing is asked of the engine yet.
@@ -33,10 +36,21 @@ public final class DockerProvider implements Provider {
      *     {@link Sweep} of the next start
      */
     public DockerProvider(Images images, boolean ryuk, Clock clock) {
-        this(images, clock, false, node -> HostSettings.PLAIN);
+        this(images, clock, false, node -> HostSettings.PLAIN, null);
     }
 
-    private DockerProvider(Images images, Clock clock, boolean disks, Function<String, HostSettings> hosts) {
+    /** @param addTierPrograms finds or builds the image that adds the programs for faults between tiers to a node image */
+    public DockerProvider(Images images, Clock clock, UnaryOperator<String> addTierPrograms) {
+        this(images, clock, false, node -> HostSettings.PLAIN, addTierPrograms);
+    }
+
+    private DockerProvider(
+            Images images,
+            Clock clock,
+            boolean disks,
+            Function<String, HostSettings> hosts,
+            @Nullable UnaryOperator<String> addTierPrograms) {
+        this.addTierPrograms = addTierPrograms;
         this.images = images;
         this.clock = clock;
         this.disks = disks;
@@ -78,12 +92,21 @@ public final class DockerProvider implements Provider {
 
     @Override
     public Provider withFailingDisks() {
-        return new DockerProvider(images, clock, true, hosts);
+        return new DockerProvider(images, clock, true, hosts, addTierPrograms);
+    }
+
+    @Override
+    public Provider withTierPrograms() {
+        if (addTierPrograms == null) {
+            return Provider.super.withTierPrograms();
+        }
+        Images extended = new Images(addTierPrograms.apply(images.node()), images.toxiproxy());
+        return new DockerProvider(extended, clock, disks, hosts, UnaryOperator.identity());
     }
 
     @Override
     public Provider withHosts(Function<String, HostSettings> wanted) {
-        return new DockerProvider(images, clock, disks, wanted);
+        return new DockerProvider(images, clock, disks, wanted, addTierPrograms);
     }
 
     @Override

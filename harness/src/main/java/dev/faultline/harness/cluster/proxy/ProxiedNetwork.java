@@ -10,6 +10,7 @@ import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.PortFirewall;
+import dev.faultline.harness.net.internal.ProxyRoutes;
 import dev.faultline.harness.time.Clock;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.time.Duration;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
-public final class ProxiedNetwork extends ProbedNetwork implements PortFirewall {
+public final class ProxiedNetwork extends ProbedNetwork implements PortFirewall, ProxyRoutes {
     /**
      * The id of Toxiproxy's user: what it sends is not led to it again. Neither distributions nor makers of images give it to anybody.
      */
@@ -111,6 +112,21 @@ public final class ProxiedNetwork extends ProbedNetwork implements PortFirewall 
         ProxiedNode joined = proxied.apply(newcomer);
         joined.install(others);
         nodes.add(joined);
+    }
+
+    @Override
+    public List<Route> routes(String node) {
+        return node(node).specs().stream()
+                .filter(spec -> spec.port() != ProxyPlan.PROBE_PORT)
+                .map(spec -> new Route(spec.peer(), spec.listen(), spec.address(), spec.port()))
+                .toList();
+    }
+
+    @Override
+    public void reroute(String node, Route route, String endpoint) {
+        node(node).specs().stream()
+                .filter(spec -> spec.listen() == route.listen())
+                .forEach(spec -> node(node).proxies().reroute(spec.name(), endpoint));
     }
 
     @Override

@@ -61,6 +61,10 @@ final class ProxiedNode {
         return node.address();
     }
 
+    List<ProxyPlan.Spec> specs() {
+        return plan.specs();
+    }
+
     Proxies proxies() {
         return proxies;
     }

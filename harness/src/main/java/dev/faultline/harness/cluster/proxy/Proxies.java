@@ -63,6 +63,13 @@ final class Proxies {
         });
     }
 
+    void reroute(String name, String upstream) {
+        talk("reroute", () -> {
+            client.getProxy(name).setUpstream(upstream);
+            return name;
+        });
+    }
+
     /** Puts a delay on one direction of these proxies, in place of the one that is there, and reads it back. */
     void slow(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Duration latency, Duration jitter) {
         talk("slow", () -> {

@@ -6,6 +6,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.internal.action.ActionFault;
 import dev.faultline.harness.fault.internal.action.ActionKind;
+import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The kinds of fault: the built-in ones, and the plug-ins that the thread's context class loader finds. */
 public final class Faults {
@@ -25,6 +27,11 @@ public final class Faults {
     /** The built-in kinds without the combined ones. Their order decides what a seed draws. */
     public static final List<FaultKind> ALL =
             WITH_COMBINED.stream().filter(kind -> !kind.name().contains("+")).toList();
+
+    /** Also the kinds between tiers, which are drawn only when they are named. */
+    private static final List<FaultKind> BUILT_IN = WITH_COMBINED.isEmpty()
+            ? List.of() // the service file is missing, which the loader reports
+            : Stream.concat(WITH_COMBINED.stream(), TierFaults.KINDS.stream()).toList();
 
     private static final Map<ClassLoader, List<FaultKind>> LOADED = new WeakHashMap<>();
 
@@ -45,7 +52,7 @@ public final class Faults {
                 // A plug-in's constructor may look up a built-in kind to build on.
                 LOADED.put(loader, WITH_COMBINED);
                 try {
-                    kinds = KindLoader.withPlugIns(WITH_COMBINED, loader);
+                    kinds = KindLoader.withPlugIns(BUILT_IN, loader);
                 } finally {
                     LOADED.remove(loader);
                 }
@@ -63,14 +70,22 @@ public final class Faults {
      */
     public static List<FaultKind> available(SystemUnderTest system) {
         List<FaultKind> kinds = new ArrayList<>(available());
+        List<FaultKind> tiers = TierFaults.of(system);
         for (Action action : system.actions()) {
+            kinds.removeIf(kind -> isBetweenTiers(kind) && kind.name().equals(action.name()));
             if (names(kinds).contains(action.name())) {
                 throw new IllegalArgumentException(
                         system.name() + " declares an action called " + action + ", but another fault has that name");
             }
             kinds.add(new ActionKind(action));
         }
+        kinds.replaceAll(kind -> isBetweenTiers(kind) ? tiers.get(TierFaults.KINDS.indexOf(kind)) : kind);
         return List.copyOf(kinds);
+    }
+
+    /** Systems could use the names of these kinds for actions before the kinds existed, so an action takes precedence. */
+    private static boolean isBetweenTiers(FaultKind kind) {
+        return TierFaults.KINDS.contains(kind);
     }
 
     /** The system's actions, as kinds. */
@@ -118,7 +133,7 @@ public final class Faults {
      * @throws IllegalArgumentException if there is none
      */
     public static FaultKind named(String name, SystemUnderTest system) {
-        return actions(system).stream()
+        return available(system).stream()
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
                 .orElseGet(() -> named(name));
@@ -137,7 +152,7 @@ public final class Faults {
     /** The plug-ins among the kinds of these names. */
     public static List<FaultKind> plugIns(Collection<String> names) {
         return available().stream()
-                .filter(kind -> names.contains(kind.name()) && !WITH_COMBINED.contains(kind))
+                .filter(kind -> names.contains(kind.name()) && !BUILT_IN.contains(kind))
                 .toList();
     }
 

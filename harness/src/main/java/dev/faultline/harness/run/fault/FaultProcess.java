@@ -8,6 +8,7 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.fault.internal.trigger.TriggeredSteps;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.generator.Generator;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,11 +57,13 @@ public final class FaultProcess {
             long origin) {
         List<FaultKind> plugIns =
                 Faults.plugIns(plan.faults().stream().map(PlanEntry::kind).toList());
+        List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
+                .toList();
         RunClock clock = new RunClock(field, origin);
         this.plan = plan;
         this.recoveryTime = recoveryTime;
         this.watch = watch;
-        this.recoveryWatch = new RecoveryWatch(field, plugIns, origin);
+        this.recoveryWatch = new RecoveryWatch(field, named, origin);
         this.triggers = new Triggers(field, plan, origin, active::faults);
         this.records = new FaultRecords(folder, watch, origin);
         this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records);

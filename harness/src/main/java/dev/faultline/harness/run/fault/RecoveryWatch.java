@@ -26,7 +26,7 @@ final class RecoveryWatch {
     private int looks;
     private volatile boolean hurry;
 
-    /** @param plugIns the plug-in kinds that the run asked for; no other plug-in may touch its cluster */
+    /** @param plugIns the plug-in kinds and kinds between tiers that the run asked for; no other plug-in may touch its cluster */
     RecoveryWatch(Field field, List<FaultKind> plugIns, long origin) {
         this.field = field;
         this.plugIns = plugIns;

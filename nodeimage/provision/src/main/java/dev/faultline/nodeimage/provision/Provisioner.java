@@ -63,6 +63,15 @@ public final class Provisioner {
         return new Images(common.node(), ofSystems, common.toxiproxy(), ids, common.etcdVersion(), false);
     }
 
+    /** Finds or builds the image that adds the programs for faults between tiers to this node image. */
+    public String withTierPrograms(String node, Progress progress) {
+        Steps steps = new Steps(machine, progress);
+        return alone(
+                cache.ofSystem(SystemImage.TIERS),
+                progress,
+                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, SystemImage.TIERS, node));
+    }
+
     private String provideSystem(String system, String node, Steps steps, Progress progress) {
         SystemImage.requireKnown(system);
         String base = SystemImage.below(system)

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * {@code releases/<name>}, in whose files {@code @VERSION@} is replaced, and lies on top of the system's usual image.
  */
 final class SystemImage {
+    /** The layer with the programs for faults between tiers. It is built like that of a system, from a folder of this name. */
+    static final String TIERS = "tier-faults";
+
     private static final Pattern RELEASE = Pattern.compile("(.+)@(\\d+(?:\\.\\d+)+)");
 
     private final Machine machine;
@@ -86,7 +89,7 @@ final class SystemImage {
     private static BuildContext context(String system) {
         Matcher release = RELEASE.matcher(system);
         if (!release.matches()) {
-            return new BuildContext(Resources.filesBelow("systems/" + system));
+            return new BuildContext(Resources.filesBelow(system.equals(TIERS) ? TIERS : "systems/" + system));
         }
         SortedMap<String, byte[]> files = Resources.filesBelow("releases/" + release.group(1));
         files.replaceAll((name, bytes) ->

@@ -1,0 +1,100 @@
+package dev.faultline.harness.fault.internal.tier;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.net.Link;
+import dev.faultline.harness.net.internal.ProxyRoutes;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The kinds of fault between tiers, and what a run must prepare for them. They are injected only when they are named. */
+public final class TierFaults {
+    /** The kinds, for no particular system. */
+    public static final List<FaultKind> KINDS = kinds(Topology.NONE);
+
+    private TierFaults() {}
+
+    /** The kinds as they apply to the groups of this system. */
+    public static List<FaultKind> of(SystemUnderTest system) {
+        return kinds(system.topology(IntStream.rangeClosed(1, system.nodes().preset())
+                .mapToObj(number -> "n" + number)
+                .toList()));
+    }
+
+    private static List<FaultKind> kinds(Topology topology) {
+        return List.of(new ReplyKind(topology), new HttpKind(topology));
+    }
+
+    /** The kinds between tiers that the plan uses. An action of the system may have the name of one. */
+    public static List<FaultKind> in(FaultPlan plan, SystemUnderTest system) {
+        return KINDS.stream()
+                .filter(kind -> system.actions().stream().noneMatch(action -> action.name().equals(kind.name())))
+                .filter(kind -> plan.faults().stream().anyMatch(entry -> entry.kind().equals(kind.name())))
+                .toList();
+    }
+
+    /** The provider with the programs that the plan needs. */
+    public static Provider equip(Provider provider, FaultPlan plan, SystemUnderTest system) {
+        return in(plan, system).isEmpty() ? provider : provider.withTierPrograms();
+    }
+
+    /** Puts HTTP proxies on the links on which the plan may inject HTTP faults. The system must not run yet. */
+    public static void prepare(Field field, FaultPlan plan) {
+        if (in(plan, field.system()).stream().noneMatch(HttpKind.class::isInstance)) {
+            return;
+        }
+        Set<Boolean> ofClients = plan.faults().stream()
+                .filter(entry -> entry.kind().equals(HttpKind.NAME))
+                .map(entry -> entry instanceof Planned drawn ? drawn.shape() : ((Scheduled) entry).fault().shape())
+                .map(shape -> shape.endsWith(HttpKind.CLIENT))
+                .collect(Collectors.toSet());
+        Cluster cluster = field.cluster();
+        Topology topology = field.system().topology(cluster.names());
+        cluster.each(cluster.nodes(), node -> {
+            List<ProxyRoutes.Route> routes = new ArrayList<>();
+            if (ofClients.contains(true) && topology.entryAmong(cluster.names()).contains(node.name())) {
+                routes.add(clientRoute(field, node.name()));
+            }
+            for (ProxyRoutes.Route route : routes(field).routes(node.name())) {
+                String peer = route.peer();
+                if (ofClients.contains(false) && peer != null && HttpProxy.carries(new Link(node.name(), peer), topology)) {
+                    routes.add(route);
+                }
+            }
+            if (!routes.isEmpty()) {
+                new HttpProxy(node).install(routes(field), routes);
+            }
+        });
+    }
+
+    /** The route of the port that the workload's clients connect to on this node. */
+    static ProxyRoutes.Route clientRoute(Field field, String node) {
+        List<Integer> ports = field.system()
+                .topology(field.cluster().names())
+                .member(node)
+                .map(Topology.Member::ports)
+                .orElseGet(field.system()::ports)
+                .client();
+        return routes(field).routes(node).stream()
+                .filter(route -> route.peer() == null && ports.indexOf(route.port()) == 0)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(node + " has no port for clients"));
+    }
+
+    private static ProxyRoutes routes(Field field) {
+        if (field.cluster().network() instanceof ProxyRoutes routes) {
+            return routes;
+        }
+        throw new IllegalStateException("the network of this provider has no proxies");
+    }
+}

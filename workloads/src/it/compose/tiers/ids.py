@@ -1,0 +1,26 @@
+"""Answers each request with the host name and the number of requests that this process has executed."""
+
+import itertools
+import os
+import signal
+import socket
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+executed = itertools.count(1)
+
+
+class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    wbufsize = -1
+
+    def do_POST(self) -> None:
+        self.rfile.read(int(self.headers["Content-Length"]))
+        body = f"{socket.gethostname()}/{os.getpid()}/{next(executed)}".encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+
+signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
+ThreadingHTTPServer(("", 8000), Handler).serve_forever()

@@ -1,0 +1,57 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults between a balancer and two replicas, checked by what the clients see. */
+@ExtendWith(Containers.class)
+@OfSystem(value = "etcd", slow = true)
+class TierFaultsIT {
+    private static final Path STACK = Path.of("src/it/compose/tiers").toAbsolutePath();
+
+    @TempDir
+    Path results;
+
+    private Harness run(Path schedule, int seconds) throws IOException, InterruptedException {
+        return Harness.run(
+                results,
+                "run",
+                "--system=" + STACK.resolve("compose.yaml"),
+                "--workload=unique-ids",
+                "--schedule=" + schedule,
+                "--time-limit=" + seconds,
+                "--rate=60");
+    }
+
+    private List<String> history() throws IOException {
+        return Files.readAllLines(results.resolve("latest/history.edn"));
+    }
+
+    @Test
+    void clients_see_exactly_the_requested_errors() throws IOException, InterruptedException {
+        Harness run = run(STACK.resolve("schedule.json"), 15);
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(history()).anyMatch(line -> line.contains("ConnectionResetError"));
+        assertThat(history())
+                .filteredOn(line -> line.contains("status 502") || line.contains("RemoteDisconnected"))
+                .hasSize(2 * 2);
+        assertThat(history()).filteredOn(line -> line.contains("\"status 418\"")).hasSize(2 * 3);
+        assertThat(run.output()).contains("2 were held for at least 900 ms");
+    }
+
+    @Test
+    void a_fault_that_meets_no_request_is_not_proved() throws IOException, InterruptedException {
+        Harness run = run(STACK.resolve("idle.json"), 6);
+
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(2);
+        assertThat(run.output()).contains("no request was answered", "no plain HTTP/1 request for \"/other\" passed");
+    }
+}
