@@ -31,6 +31,8 @@ import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.internal.balancing.Balancing;
+import dev.faultline.harness.run.internal.routing.PinnedClients;
 import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.judge.DamagedData;
 import dev.faultline.harness.run.judge.Earlier;
@@ -55,6 +57,7 @@ import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.RequestCount;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -201,7 +204,16 @@ public final class Judge {
                                 .of(service),
                         workload instanceof SpreadsWork spreads
                                 ? Takeovers.of(test.nodes(), spreads.doneByNode(history), faults.faults(), events)
-                                : null);
+                                : null)
+                .withDistribution(
+                        Balancing.of(
+                                test.topology(),
+                                lines(folder.balancing(), RequestCount.class),
+                                faults.faults(),
+                                conditions.limit()),
+                        conditions.routed() || !workload.canBeRouted(options) || since > 0
+                                ? null
+                                : PinnedClients.warning(service, workload, faults).orElse(null));
     }
 
     /** The operations whose success shows that the cluster was available. */

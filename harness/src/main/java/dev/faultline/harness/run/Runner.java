@@ -19,6 +19,7 @@ import dev.faultline.harness.run.connection.Connections;
 import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
+import dev.faultline.harness.run.internal.balancing.RequestCounter;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
 import dev.faultline.harness.run.internal.routing.RouteChecks;
 import dev.faultline.harness.run.internal.routing.Router;
@@ -131,12 +132,17 @@ public final class Runner {
             Execution execution = Execution.on(cluster, clock);
             Field field = new Field(cluster, test.system(), test.options(), execution.clock());
             TierFaults.prepare(field, test.plan());
-            start(field);
+            RequestCounter requests =
+                    new RequestCounter(cluster, test.system().topology(cluster.names()), clock, progress::note);
+            if (provider.name().equals("docker")) {
+                requests.start();
+            }
+            start(field, requests);
             if (execution.isRealTime() && WarmUp.isWorthIt(test.shape())) {
                 new WarmUp(connections, clock, () -> stopped).before(test.shape(), cluster, progress);
             }
             gate.await();
-            drive(field, execution);
+            drive(field, execution, requests);
         } finally {
             capture.collect(folder, progress::note);
             tearDown(cluster);
@@ -164,7 +170,7 @@ public final class Runner {
         return latency == null ? "" : " (--latency: messages between nodes take " + latency.toMillis() + " ms)";
     }
 
-    private void start(Field field) {
+    private void start(Field field, RequestCounter requests) {
         long began = clock.nanos();
         Cluster cluster = field.cluster();
         boolean disks = DiskFault.in(test.plan());
@@ -184,6 +190,7 @@ public final class Runner {
         if (failure.isPresent()) {
             throw new IllegalStateException(failure.get() + far());
         }
+        requests.learnHealthChecks();
         prepare(field);
         if (stopped) {
             return; // it need not serve, and will be asked nothing
@@ -221,7 +228,7 @@ public final class Runner {
         return test.system().quorum(nodes, test.workload().name(), test.options());
     }
 
-    private void drive(Field field, Execution execution) throws InterruptedException {
+    private void drive(Field field, Execution execution, RequestCounter requests) throws InterruptedException {
         Cluster cluster = field.cluster();
         List<Node> nodes = List.copyOf(cluster.nodes());
         Watch watch = new Watch(field);
@@ -259,6 +266,7 @@ public final class Runner {
             }
             tell(faults.record());
             observation.end();
+            requests.collect(folder, scheduler.origin());
             if (cluster instanceof TellsEvents tells) {
                 keep(tells.events(scheduler.origin()));
             }

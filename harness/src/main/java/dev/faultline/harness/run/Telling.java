@@ -1,15 +1,20 @@
 package dev.faultline.harness.run;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.store.AvailabilityFigures;
+import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.file.Files;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Prints a run's headline and verdict. */
 public final class Telling {
@@ -65,7 +70,9 @@ public final class Telling {
                 .mapToLong(VerdictRecord.Counts::ok)
                 .sum();
         if (Files.exists(folder.metrics())) {
-            load(console, Json.read(folder.metrics(), MetricsRecord.class));
+            MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
+            load(console, metrics);
+            metrics.balancing().forEach(group -> balancing(console, group, folder));
         }
         console.step(
                 "checked", String.format(Locale.ROOT, "%,d operations, %,d ok", operations, ok), verdict.checkMillis());
@@ -85,5 +92,24 @@ public final class Telling {
         if (rate.warning() != null) {
             console.note(rate.warning());
         }
+        if (metrics.routingWarning() != null) {
+            console.note(metrics.routingWarning());
+        }
+    }
+
+    private static void balancing(Console console, BalancingFigures group, RunFolder folder) {
+        Topology topology = Json.read(folder.test(), TestRecord.class).topology();
+        String shares = group.replicas().stream()
+                .map(each -> String.format(Locale.ROOT, "%s %.1f %%", topology.nameOf(each.node()), 100 * each.share()))
+                .collect(Collectors.joining(", "));
+        console.line("  balancing  " + shares + " of the requests to " + group.group());
+        group.outages()
+                .forEach(outage -> console.line("             " + outage.fault() + " on "
+                        + topology.nameOf(outage.node()) + ": traffic went on for " + seconds(outage.trafficFor())
+                        + ", and its share was back after " + seconds(outage.shareBackAfter())));
+    }
+
+    private static String seconds(@Nullable Long nanos) {
+        return nanos == null ? "an unknown time" : String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.store;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param rate requested and achieved; null where no rate was requested, or an older version wrote the file
  * @param servedLocally the functions of this run that can succeed during an outage, such as a poll. Only
  *     {@code okLatencyMillis}, {@code rate} and the failures in {@code replies} include their operations
+ * @param balancing for each group behind a balancer whose requests could be counted
+ * @param routingWarning says that pinned clients limit the availability; null if they do not
  */
 public record MetricsRecord(
         Map<String, Map<String, Double>> okLatencyMillis,
@@ -43,7 +46,9 @@ public record MetricsRecord(
         @Nullable LoadFigures load,
         @Nullable AvailabilityFigures availability,
         @Nullable RateFigures rate,
-        List<String> servedLocally) {
+        List<String> servedLocally,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BalancingFigures> balancing,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String routingWarning) {
     public static final String ALL = "all";
     public static final String READS = "reads";
     public static final String MUTATIONS = "mutations";
@@ -60,6 +65,42 @@ public record MetricsRecord(
         partitions = partitions == null ? List.of() : List.copyOf(partitions);
         levels = levels == null ? List.of() : List.copyOf(levels);
         servedLocally = servedLocally == null ? List.of() : List.copyOf(servedLocally);
+        balancing = balancing == null ? List.of() : List.copyOf(balancing);
+    }
+
+    /** Without load balancing and routing. */
+    public MetricsRecord(
+            Map<String, Map<String, Double>> okLatencyMillis,
+            Map<String, Map<String, Double>> latencyMillis,
+            FaultFigures.Replies replies,
+            List<FaultFigures> recovery,
+            @Nullable Double recoverySeconds,
+            List<Outcome> objectives,
+            @Nullable ElectionFigures elections,
+            List<String> reads,
+            List<PartitionFigures> partitions,
+            List<LevelFigures> levels,
+            @Nullable LoadFigures load,
+            @Nullable AvailabilityFigures availability,
+            @Nullable RateFigures rate,
+            List<String> servedLocally) {
+        this(
+                okLatencyMillis,
+                latencyMillis,
+                replies,
+                recovery,
+                recoverySeconds,
+                objectives,
+                elections,
+                reads,
+                partitions,
+                levels,
+                load,
+                availability,
+                rate,
+                servedLocally,
+                List.of(),
+                null);
     }
 
     /** Without availability and rate. */
@@ -171,7 +212,30 @@ public record MetricsRecord(
                 spread,
                 availability,
                 rate,
-                servedLocally);
+                servedLocally,
+                balancing,
+                routingWarning);
+    }
+
+    /** With what is known about how requests were distributed over the nodes. */
+    public MetricsRecord withDistribution(List<BalancingFigures> balanced, @Nullable String warning) {
+        return new MetricsRecord(
+                okLatencyMillis,
+                latencyMillis,
+                replies,
+                recovery,
+                recoverySeconds,
+                objectives,
+                elections,
+                reads,
+                partitions,
+                levels,
+                load,
+                availability,
+                rate,
+                servedLocally,
+                balanced,
+                warning);
     }
 
     /** What the sides of a partition were asked; null when that is not known. */

@@ -165,6 +165,11 @@ public record RunFolder(Path path) {
         return path.resolve("node-metrics.jsonl");
     }
 
+    /** The requests that a balancer sent to each replica, a line for each replica and tenth of a second. */
+    public Path balancing() {
+        return path.resolve("balancing.jsonl");
+    }
+
     /** Which node was seen in which role since when, a line for each change. */
     public Path roles() {
         return path.resolve("roles.jsonl");

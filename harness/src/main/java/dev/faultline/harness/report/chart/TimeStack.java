@@ -1,11 +1,13 @@
 package dev.faultline.harness.report.chart;
 
+import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Culprits;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.RoleChange;
+import dev.faultline.harness.store.internal.RequestCount;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -68,6 +70,7 @@ public final class TimeStack {
         new LatencyRow(run, tally).draw(html);
         new RateRow("reads", tally.reads, axis, noReads()).draw(html);
         new RateRow("writes", tally.mutations, axis, "none").draw(html);
+        run.metrics().balancing().forEach(group -> group.replicas().forEach(each -> requestRow(html, each.node())));
         int emphasised = emphasised(run);
         new NodeRows(run, tally, faults, emphasised).draw(html);
         new MetricRows(run, axis, emphasised).draw(html);
@@ -101,6 +104,19 @@ public final class TimeStack {
                         .orElse(""));
         int number = nodes.indexOf(wanted);
         return number >= 0 && number < MetricRows.MOST_NODES ? number : 0;
+    }
+
+    /** The requests that a balancer sent to a replica, without its health checks. */
+    private void requestRow(Html html, String node) {
+        int[][] counts = new int[Outcome.values().length][axis.cells()];
+        for (RequestCount count : run.observed().requests(node)) {
+            // A step of the counter may span several cells, so its requests are spread over it.
+            for (long i = 0; count.at() >= 0 && i < count.requests(); i++) {
+                long at = count.at() + RequestCount.STEP_NANOS * i / count.requests();
+                counts[Outcome.OK.ordinal()][axis.cellOf(at)]++;
+            }
+        }
+        new RateRow("to " + run.test().topology().nameOf(node), counts, axis, "no requests").draw(html);
     }
 
     /** Transactions and queues have no function that only reads: a plain "none" would look like an outage. */

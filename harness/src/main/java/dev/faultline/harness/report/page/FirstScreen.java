@@ -67,6 +67,10 @@ final class FirstScreen {
         if (rate != null && rate.warning() != null) {
             html.leaf("p", Shown.cut(rate.warning(), 400), "class", "gap");
         }
+        String routing = run.metrics().routingWarning();
+        if (routing != null) {
+            html.leaf("p", Shown.cut(routing, 400), "class", "gap");
+        }
     }
 
     private String subline() {

@@ -7,6 +7,7 @@ import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.Tally;
 import dev.faultline.harness.report.chart.TimeAxis;
 import dev.faultline.harness.report.chart.TimeStack;
+import dev.faultline.harness.report.fault.BalancingBlock;
 import dev.faultline.harness.report.fault.FaultTable;
 import dev.faultline.harness.report.fault.LoadBlock;
 import dev.faultline.harness.report.fault.RecoveryBlock;
@@ -105,6 +106,11 @@ public final class Page {
         LoadFigures load = run.metrics().load();
         if (load != null) {
             blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw));
+        }
+        if (!run.metrics().balancing().isEmpty()) {
+            BalancingBlock balancing =
+                    new BalancingBlock(run.metrics().balancing(), run.test().topology());
+            blocks.add(new Block("balancing", "Balancing", balancing::draw));
         }
         blocks.add(new Block("logs", "Logs", new LogBlock(run, violations.isEmpty() ? null : violations.get(0))::draw));
         blocks.add(new Block("all", "Details", new DetailsBlock(run)::draw));

@@ -3,6 +3,7 @@ package dev.faultline.harness.report.stored;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
+import dev.faultline.harness.store.internal.RequestCount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,6 +17,16 @@ public final class Observed {
 
     private final Map<String, Map<String, Points>> byNode = new HashMap<>();
     private final Map<String, List<RoleChange>> roles = new HashMap<>();
+    private final Map<String, List<RequestCount>> requests = new HashMap<>();
+
+    public void add(RequestCount count) {
+        requests.computeIfAbsent(count.node(), n -> new ArrayList<>()).add(count);
+    }
+
+    /** What a balancer sent to the node. */
+    public List<RequestCount> requests(String node) {
+        return List.copyOf(requests.getOrDefault(node, List.of()));
+    }
 
     public void add(NodeSample sample) {
         Map<String, Points> metrics = byNode.computeIfAbsent(sample.node(), n -> new HashMap<>());

@@ -17,6 +17,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.RequestCount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +108,7 @@ public final class RunReader {
         Observed observed = new Observed();
         lines(folder.nodeMetrics(), NodeSample.class, observed::add);
         lines(folder.roles(), RoleChange.class, observed::add);
+        lines(folder.balancing(), RequestCount.class, observed::add);
         return observed;
     }
 
