@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.store.BalancingFigures;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ public record BalancingBlock(List<BalancingFigures> groups, Topology topology) {
                     group.replicas().stream()
                             .map(replica -> List.of(
                                     topology.nameOf(replica.node()),
-                                    Figures.percent(100 * replica.share()),
+                                    String.format(Locale.ROOT, "%.1f\u00a0%%", 100 * replica.share()),
                                     Figures.count(replica.requests()),
                                     Figures.count(replica.healthChecks()))));
             if (!group.outages().isEmpty()) {
