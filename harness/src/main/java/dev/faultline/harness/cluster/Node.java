@@ -1,6 +1,8 @@
 package dev.faultline.harness.cluster;
 
 import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host of the cluster.
@@ -9,8 +11,14 @@ import java.net.InetSocketAddress;
  * @param address the address that it advertises and that its peers connect to
  * @param shell runs commands on it, unaffected by network faults
  * @param way how processes on this machine reach it
+ * @param member the service that runs on it; null if the system has no services
  */
-public record Node(String name, String address, Shell shell, Way way) {
+public record Node(String name, String address, Shell shell, Way way, Topology.@Nullable Member member) {
+
+    /** A node without a service. */
+    public Node(String name, String address, Shell shell, Way way) {
+        this(name, address, shell, way, null);
+    }
 
     /** A node whose own address is reached from this machine. */
     public Node(String name, String address, Shell shell) {
@@ -23,6 +31,16 @@ public record Node(String name, String address, Shell shell, Way way) {
 
         /** What has to be dialled to get to that port. */
         InetSocketAddress to(int port);
+    }
+
+    /** The ports of its service, or else these ports of the whole system. */
+    public Ports portsOr(Ports system) {
+        return member == null ? system : member.ports();
+    }
+
+    /** The port on which its service takes clients; empty if it has no service, or the service has no such port. */
+    public Optional<Integer> clientPort() {
+        return member == null ? Optional.empty() : member.ports().client().stream().findFirst();
     }
 
     /** {@code http://address:port}, as its peers use it. */

@@ -2,6 +2,7 @@ package dev.faultline.harness.cluster;
 
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Where nodes come from. */
@@ -69,6 +70,15 @@ public interface Provider {
     default Provider withTierPrograms() {
         throw new ProviderException(
                 "provider " + name() + " does not support reply, http, dns and scale faults: leave them out", null);
+    }
+
+    /**
+     * A provider whose nodes know their services and have only the ports of those, as far as it supports services.
+     *
+     * @param members the service by node name
+     */
+    default Provider withMembers(Function<String, Optional<Topology.Member>> members) {
+        return this;
     }
 
     /**

@@ -74,6 +74,11 @@ public record Topology(List<Member> members, List<Group> groups, List<String> en
         return entry.isEmpty() ? nodes : nodes.stream().filter(entry::contains).toList();
     }
 
+    /** The group whose leader counts as the leader of the whole system: the first that has one. */
+    public Optional<Group> leadingGroup() {
+        return groups.stream().filter(Group::hasLeader).findFirst();
+    }
+
     /** The name that users see for a node: that of its service, or else the node's own. */
     public String nameOf(String node) {
         return member(node).map(Member::name).orElse(node);

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.GuestCheck;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.option.Option;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,7 @@ final class ImageSystem
     private static final Duration LEADERS_APART = Duration.ofSeconds(1);
 
     private final ImageSettings settings;
+    private final Layout layout;
 
     /** Clusters on which all has been done that is to be done once. */
     private final Set<Cluster> prepared = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -57,6 +60,7 @@ final class ImageSystem
 
     ImageSystem(ImageSettings settings) {
         this.settings = settings;
+        this.layout = settings.layout();
     }
 
     @Override
@@ -66,7 +70,7 @@ final class ImageSystem
 
     @Override
     public int quorum(int nodes) {
-        return settings.quorum().applyAsInt(nodes);
+        return layout.common().quorum().applyAsInt(nodes);
     }
 
     @Override
@@ -91,12 +95,17 @@ final class ImageSystem
 
     @Override
     public Ports ports() {
-        return settings.ports();
+        return layout.ports();
+    }
+
+    @Override
+    public Topology topology(List<String> nodes) {
+        return layout.topology(nodes);
     }
 
     @Override
     public HostSettings hostSettings(String node) {
-        return settings.hosts().apply(node);
+        return layout.host(node);
     }
 
     @Override
@@ -116,7 +125,10 @@ final class ImageSystem
 
     @Override
     public String version(Node node) {
-        return hosts.containsKey(node) ? settings.guest().apply(node).image() : SystemUnderTest.super.version(node);
+        if (layout.groups().size() > 1) {
+            return layout.groups().stream().map(GroupSettings::name).collect(Collectors.joining(", ", "(", ")"));
+        }
+        return hosts.containsKey(node) ? layout.of(node.name()).guest().apply(node).image() : SystemUnderTest.super.version(node);
     }
 
     @Override
@@ -126,7 +138,8 @@ final class ImageSystem
             settings.before().ifPresent(before -> before.await(node, cluster));
         }
         hosts.put(node, guests);
-        guests.start(node, settings.guest().apply(node), new Guests.Terms(settings.data(), settings.processOne()));
+        GroupSettings group = layout.of(node.name());
+        guests.start(node, group.guest().apply(node), new Guests.Terms(group.data(), settings.processOne()));
     }
 
     @Override
@@ -176,14 +189,16 @@ final class ImageSystem
     }
 
     private Optional<String> probe(Node node) throws Exception {
-        if (settings.check().isPresent()) {
-            return settings.check().get().failure(node);
+        Optional<Check> check = layout.of(node.name()).check().or(layout.common()::check);
+        if (check.isPresent()) {
+            return check.get().failure(node);
         }
         Guests guests = hosts.get(node);
         if (guests != null && guests.hasCheck(node)) {
             return guests.checkFailure(node);
         }
-        List<Integer> ports = Stream.concat(ports().client().stream(), ports().peer().stream())
+        Ports own = layout.ports(node.name());
+        List<Integer> ports = Stream.concat(own.client().stream(), own.peer().stream())
                 .toList();
         return ports.isEmpty()
                 ? Optional.empty()
@@ -220,13 +235,14 @@ final class ImageSystem
 
     @Override
     public Duration leaderApart() {
-        return settings.leader().filter(LeaderFinder::startsPrograms).isPresent() ? LEADERS_APART : Duration.ZERO;
+        return led().limit(1).anyMatch(group -> group.leader().orElseThrow().startsPrograms()) ? LEADERS_APART : Duration.ZERO;
     }
 
     @Override
     public String recoveryCriterion() {
         return "every node passes its readiness check"
-                + (settings.leader().isPresent() ? ", and one node is the leader" : "");
+                + led().map(group -> ", and one node" + of(group) + " is the leader")
+                        .collect(Collectors.joining());
     }
 
     @Override
@@ -261,26 +277,52 @@ final class ImageSystem
         return settings.once().isEmpty() || prepared.contains(cluster);
     }
 
-    /** Why no leader is found; empty if there is one, or the system has none. */
+    /** The groups that have a leader, in their order. */
+    private Stream<GroupSettings> led() {
+        return layout.all().stream().filter(group -> group.leader().isPresent());
+    }
+
+    private String of(GroupSettings group) {
+        return layout.groups().isEmpty() ? "" : " of " + group.name();
+    }
+
+    /** Why no leader is found; empty if each group that should have a leader has one. */
     private Optional<String> missingLeader(Cluster cluster) {
+        return led().flatMap(group -> missingLeader(cluster, group).stream()).findFirst();
+    }
+
+    private Optional<String> missingLeader(Cluster cluster, GroupSettings group) {
         try {
-            return settings.leader().isEmpty()
-                            || settings.leader().get().leader(cluster).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("no node leads");
+            return ask(cluster, group).isPresent() ? Optional.empty() : Optional.of("no node" + of(group) + " leads");
         } catch (Exception e) {
-            return Optional.of("no single node leads: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
+            return Optional.of("no single node" + of(group) + " leads: "
+                    + Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
+    }
+
+    private Optional<Node> ask(Cluster cluster, GroupSettings group) throws Exception {
+        List<Node> members =
+                layout.nodesOf(group, cluster.names()).stream().map(cluster::node).toList();
+        return group.leader().orElseThrow().leader(cluster, members);
     }
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
+        return led().findFirst().flatMap(group -> leaderOf(cluster, group));
+    }
+
+    @Override
+    public Optional<Node> leader(Cluster cluster, Topology.Group wanted) {
+        return led().filter(group -> layout.groups().isEmpty() || group.name().equals(wanted.name()))
+                .findFirst()
+                .flatMap(group -> leaderOf(cluster, group));
+    }
+
+    private Optional<Node> leaderOf(Cluster cluster, GroupSettings group) {
         try {
-            return settings.leader().isEmpty()
-                    ? Optional.empty()
-                    : settings.leader().get().leader(cluster);
+            return ask(cluster, group);
         } catch (Exception e) {
-            LOG.debug("cannot determine the leader of {}", name(), e);
+            LOG.debug("cannot determine the leader of {}", group.name(), e);
             return Optional.empty();
         }
     }

@@ -2,6 +2,7 @@ package dev.faultline.harness.image;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,11 @@ public interface LeaderFinder {
 
     /** The node that leads now, as far as the nodes that answer agree. An exception counts as none, and its message is reported. */
     Optional<Node> leader(Cluster cluster) throws Exception;
+
+    /** The node that leads these members of a group. Override this to ask only them. */
+    default Optional<Node> leader(Cluster cluster, List<Node> members) throws Exception {
+        return leader(cluster).filter(members::contains);
+    }
 
     /** Whether each query starts a program on every node, which adds load. */
     default boolean startsPrograms() {
@@ -28,18 +34,27 @@ public interface LeaderFinder {
 
     /** Queries all nodes at once, and uses the first answer that names a node. */
     static LeaderFinder told(Told told) {
-        return cluster -> cluster
-                .map(cluster.nodes(), node -> {
-                    try {
-                        return Optional.ofNullable(told.leader(node));
-                    } catch (Exception e) {
-                        return Optional.<String>empty(); // who cannot be asked names nobody
-                    }
-                })
-                .stream()
-                .flatMap(Optional::stream)
-                .flatMap(name ->
-                        cluster.nodes().stream().filter(node -> node.name().equals(name)))
-                .findFirst();
+        return new LeaderFinder() {
+            @Override
+            public Optional<Node> leader(Cluster cluster) {
+                return leader(cluster, cluster.nodes());
+            }
+
+            @Override
+            public Optional<Node> leader(Cluster cluster, List<Node> members) {
+                return cluster.map(members, node -> answer(told, node)).stream()
+                        .flatMap(Optional::stream)
+                        .flatMap(name -> members.stream().filter(node -> node.name().equals(name)))
+                        .findFirst();
+            }
+        };
+    }
+
+    private static Optional<String> answer(Told told, Node node) {
+        try {
+            return Optional.ofNullable(told.leader(node));
+        } catch (Exception e) {
+            return Optional.empty(); // who cannot be asked names nobody
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.faultline.harness.image;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology.Member;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.system.Action;
@@ -19,13 +20,17 @@ import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
@@ -53,7 +58,7 @@ public final class Systems {
     private List<Option> options = List.of();
     private @Nullable LeaderFinder leader;
     private @Nullable Once once;
-    private Function<String, HostSettings> hosts = node -> HostSettings.PLAIN;
+    private @Nullable Function<String, HostSettings> hosts;
     private Supplier<List<String>> images = List::of;
     private @Nullable Before before;
     private @Nullable Origin origin;
@@ -65,6 +70,12 @@ public final class Systems {
     private final Map<Class<?>, Object> clients = new LinkedHashMap<>();
     private final Map<String, Action> actions = new LinkedHashMap<>();
     private final List<Option> clientOptions = new ArrayList<>();
+    private final List<GroupSettings> groups = new ArrayList<>();
+    private final List<Supplier<List<String>>> groupImages = new ArrayList<>();
+    private final List<Member> counted = new ArrayList<>();
+    private @Nullable Function<String, Member> members;
+    private @Nullable String entry;
+    private List<String> calls = List.of();
 
     private Systems(String name, Function<Node, Guest> guest) {
         this.name = name;
@@ -111,6 +122,13 @@ public final class Systems {
                 of(nameOf(guests.image()), guests::on).ports(guests.ports()).check(guests.check());
         systems.waitTimeout = guests.startupTimeout();
         return systems;
+    }
+
+    /** A system of several {@linkplain #group(String, int, Systems) groups}, such as a balancer, applications and a database. */
+    public static Systems ofGroups(String name) {
+        return of(name, node -> {
+            throw new IllegalStateException(node + " is in no group of " + name);
+        });
     }
 
     /** {@code db} of {@code registry.acme.com:5000/team/db:3@sha256:...}. */
@@ -251,6 +269,83 @@ public final class Systems {
         return this;
     }
 
+    /**
+     * Adds a group of identical nodes. They are numbered after those of earlier groups, and have the host names {@code app},
+     * {@code app-2} and so on; the group's name resolves to all of them.
+     *
+     * @param settings the group's image, ports, check, data, leader, quorum, host settings and {@link #calls}
+     * @throws IllegalArgumentException if the settings include one that applies only to the whole system, such as a client
+     */
+    public Systems group(String group, int count, Systems settings) {
+        int most = NodeRange.ANY.most();
+        if (count < 1 || count > most - counted.size()) {
+            throw new IllegalArgumentException("group: each group needs a node, and all together can have at most " + most
+                    + "; " + group + " has " + count);
+        }
+        for (int replica = 1; replica <= count; replica++) {
+            String member = replica == 1 ? group : group + "-" + replica;
+            counted.add(new Member("n" + (counted.size() + 1), member, group, null, settings.ports));
+        }
+        List<Member> all = List.copyOf(counted);
+        return nodes(new NodeRange(all.size(), all.size(), all.size()))
+                .members(node -> all.get((Integer.parseInt(node.substring(1)) - 1) % all.size()))
+                .group(group, List.of(group), settings);
+    }
+
+    /** Like {@link #group(String, int, Systems)}, for the nodes on which these services run according to {@link #members}. */
+    public Systems group(String group, List<String> services, Systems settings) {
+        if (!group.matches("[A-Za-z0-9][\\w.-]*")) {
+            throw new IllegalArgumentException("group: a name has only letters, digits and _.-, unlike \"" + group + "\"");
+        }
+        if (settings.describesWholeSystem()) {
+            throw new IllegalArgumentException("group: " + group + " can have an image, ports, check, data, leader, quorum,"
+                    + " hosts and calls; give the other settings to the whole system");
+        }
+        groups.add(settings.asGroup(group, services));
+        groupImages.add(settings.images);
+        waitTimeout = Collections.max(List.of(waitTimeout, settings.waitTimeout));
+        return this;
+    }
+
+    private boolean describesWholeSystem() {
+        return processOne
+                || Stream.of(once, before, origin, startsWithin, restartsWithin, slowAfter, members, entry)
+                        .anyMatch(Objects::nonNull)
+                || !(clients.isEmpty() && actions.isEmpty() && options.isEmpty() && groups.isEmpty());
+    }
+
+    private GroupSettings asGroup(String group, List<String> services) {
+        return new GroupSettings(
+                group,
+                List.copyOf(services),
+                guest,
+                ports,
+                Optional.ofNullable(check),
+                Optional.ofNullable(data),
+                Optional.ofNullable(leader),
+                Optional.ofNullable(hosts),
+                quorum,
+                calls);
+    }
+
+    /** The other groups that this group needs in order to serve. Default: none. */
+    public Systems calls(String... called) {
+        calls = List.of(called);
+        return this;
+    }
+
+    /** The group or service that clients connect to. A system with several groups needs this. Default: all nodes. */
+    public Systems entry(String groupOrService) {
+        entry = groupOrService;
+        return this;
+    }
+
+    /** Each node's service, zone and ports, by node name. These ports replace those of {@link #ports}. */
+    public Systems members(Function<String, Member> byNode) {
+        members = byNode;
+        return this;
+    }
+
     /** The file that describes the system. */
     public Systems origin(Origin newOrigin) {
         origin = newOrigin;
@@ -291,27 +386,34 @@ public final class Systems {
      * @throws IllegalArgumentException if a setting is missing or two settings conflict
      */
     public SystemUnderTest build() {
-        if (processOne && data != null) {
+        if (!groups.isEmpty() && (data != null || leader != null)) {
+            throw new IllegalArgumentException((data != null ? "data" : "leader") + ": belongs to one of the groups");
+        }
+        Layout layout = new Layout(
+                asGroup(name, List.of()),
+                List.copyOf(groups),
+                Optional.ofNullable(members),
+                Optional.ofNullable(entry),
+                IntStream.rangeClosed(1, nodes.preset()).mapToObj(n -> "n" + n).toList());
+        layout.validate();
+        boolean hasData = layout.all().stream().anyMatch(group -> group.data().isPresent());
+        List<Supplier<List<String>>> makers =
+                Stream.concat(Stream.of(images), groupImages.stream()).toList();
+        if (processOne && hasData) {
             throw new IllegalArgumentException(
                     "data: " + name
                             + " runs as process 1, so Faultline cannot mount a fault-injecting disk for its data: leave data out");
         }
         ImageSystem system = new ImageSystem(new ImageSettings(
                 name,
-                guest,
-                ports,
-                Optional.ofNullable(check),
+                layout,
                 processOne,
-                Optional.ofNullable(data),
                 nodes,
                 Stream.concat(options.stream(), clientOptions.stream()).toList(),
-                Optional.ofNullable(leader),
                 Optional.ofNullable(once),
-                hosts,
-                images,
+                () -> makers.stream().flatMap(maker -> maker.get().stream()).toList(),
                 Optional.ofNullable(before),
                 Optional.ofNullable(origin),
-                quorum,
                 Optional.ofNullable(startsWithin),
                 Optional.ofNullable(restartsWithin),
                 Optional.ofNullable(slowAfter),
@@ -321,10 +423,10 @@ public final class Systems {
         if (!processOne) {
             abilities.addAll(List.of(Killable.class, Stoppable.class, Pausable.class, HasClock.class));
         }
-        if (data != null) {
+        if (hasData) {
             abilities.add(HasDisk.class);
         }
-        if (leader != null) {
+        if (layout.all().stream().anyMatch(group -> group.leader().isPresent())) {
             abilities.add(HasLeader.class);
         }
         return Facets.of(system, clients, abilities);

@@ -183,8 +183,8 @@ public final class Judge {
         SideModels models = new SideModels(history, workload, options, ofWorkload);
         List<NodeEvent> events =
                 events(folder).stream().filter(event -> event.time() >= since).toList();
-        AskedLevels levels =
-                new ClientLevels(system, workload, options, test.nodes().size()).in(history);
+        List<String> entry = test.topology().entryAmong(test.nodes());
+        AskedLevels levels = new ClientLevels(system, workload, options, entry.size()).in(history);
         Set<String> answers = workload.answers();
         Conditions conditions = RunConditions.of(
                 test,
@@ -203,7 +203,7 @@ public final class Judge {
                         new LevelComparison(workload.reads(), answers, levels, level -> models.of(level, levels))
                                 .of(service),
                         workload instanceof SpreadsWork spreads
-                                ? Takeovers.of(test.nodes(), spreads.doneByNode(history), faults.faults(), events)
+                                ? Takeovers.of(entry, spreads.doneByNode(history), faults.faults(), events)
                                 : null)
                 .withDistribution(
                         Balancing.of(
@@ -288,7 +288,7 @@ public final class Judge {
             ofProgress = rule.causes(served);
         }
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));
-        Logs.missing(folder, test.nodes(), system.logs()).ifPresent(causes::add);
+        Logs.missing(folder, test, system.logs()).ifPresent(causes::add);
         Verdict verdict =
                 causes.isEmpty() ? Verdict.valid() : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes));
         long proved = faults.faults().stream()

@@ -36,7 +36,7 @@ final class Phases {
 
     /** @param faults the operations of the faults' process, given the time that they must fit into */
     static Generator of(Test test, boolean realTime, Function<Duration, Generator> faults) {
-        Workload.Shape shape = test.shape();
+        Workload.Shape shape = test.clientShape();
         Generator operations = test.workload().operations(shape, test.options());
         // Operations that were asked for one by one have their own times.
         Generator load =
@@ -45,12 +45,12 @@ final class Phases {
     }
 
     private static Generator finalOperations(Test test) {
-        Generator round = test.workload().finalOperations(test.shape(), test.options());
+        Generator round = test.workload().finalOperations(test.clientShape(), test.options());
         return test.workload()
                 .replicas(test.options())
                 .filter(Replicas::readsAgain)
                 .map(replicas ->
-                        FinalRounds.of(round, replicas.view(), test.shape().nodes(), test.recoveryTime()))
+                        FinalRounds.of(round, replicas.view(), test.clientShape().nodes(), test.recoveryTime()))
                 .orElse(round);
     }
 

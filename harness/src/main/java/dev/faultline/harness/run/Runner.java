@@ -5,6 +5,7 @@ import dev.faultline.harness.client.Clients;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.disk.DiskFault;
@@ -73,7 +74,7 @@ public final class Runner {
         this.folder = folder;
         this.progress = progress;
         this.levels = new ClientLevels(
-                test.system(), test.workload(), test.options(), test.shape().nodes());
+                test.system(), test.workload(), test.options(), test.clientShape().nodes());
         this.connections = Connections.between(test.workload(), test.system(), test.options(), levels, folder);
         this.clock = clock;
         this.leaveRunning = leaveRunning;
@@ -139,7 +140,7 @@ public final class Runner {
             }
             start(field, requests);
             if (execution.isRealTime() && WarmUp.isWorthIt(test.shape())) {
-                new WarmUp(connections, clock, () -> stopped).before(test.shape(), cluster, progress);
+                new WarmUp(connections, clock, () -> stopped).before(test.clientShape(), cluster, entry(cluster), progress);
             }
             gate.await();
             drive(field, execution, requests);
@@ -158,7 +159,9 @@ public final class Runner {
     }
 
     private Provider asTested(Provider any) {
-        Provider seeded = any.seeded(test.seed().fork("world")).withHosts(test.system()::hostSettings);
+        Provider seeded = any.seeded(test.seed().fork("world"))
+                .withHosts(test.system()::hostSettings)
+                .withMembers(node -> test.system().topology(List.of(node)).member(node));
         Provider distant = test.latency() == null ? seeded : seeded.withLatency(test.latency());
         boolean mounts = DiskFault.in(test.plan()) || test.system() instanceof MountsFileSystems;
         return TierFaults.equip(mounts ? distant.withFailingDisks() : distant, test.plan(), test.system());
@@ -198,13 +201,21 @@ public final class Runner {
         if (disks) {
             NodeDisk.sync(cluster);
         }
-        cluster.each(cluster.nodes(), this::warmUp);
+        cluster.each(entry(cluster), this::warmUp);
         String version = test.system().version(cluster.nodes().get(0));
         progress.step("system", test.system().name() + " " + version + " is ready on every node", since(began));
     }
 
+    /** The nodes that clients connect to. */
+    private List<Node> entry(Cluster cluster) {
+        List<String> names = cluster.names();
+        return test.system().topology(names).entryAmong(names).stream()
+                .map(cluster::node)
+                .toList();
+    }
+
     private void prepare(Field field) {
-        Node node = field.cluster().nodes().get(0);
+        Node node = entry(field.cluster()).get(0);
         try {
             connections.prepare(node, field.clock(), () -> stopped);
         } catch (Exception e) {
@@ -230,7 +241,7 @@ public final class Runner {
 
     private void drive(Field field, Execution execution, RequestCounter requests) throws InterruptedException {
         Cluster cluster = field.cluster();
-        List<Node> nodes = List.copyOf(cluster.nodes());
+        List<Node> nodes = entry(cluster);
         Watch watch = new Watch(field);
         TestRecords records = TestRecords.about(test, provider, cluster);
         Router router = new Router(nodes, test.shape().clients());
@@ -362,6 +373,15 @@ public final class Runner {
                 }
             }
         });
+        if (cluster instanceof Guests guests) {
+            cluster.each(guests.neighbours(), service -> {
+                try {
+                    NodeLogs.collect(guests, service, folder.serviceLog(service));
+                } catch (RuntimeException e) {
+                    LOG.warn("the log of {} could not be collected", service, e);
+                }
+            });
+        }
     }
 
     private long since(long began) {

@@ -117,12 +117,12 @@ final class Startup {
         SystemUnderTest system = field.system();
         return Optional.of(NodeLogs.last(system, field.cluster(), node, Excerpts.LOG_LINES))
                 .filter(lines -> !lines.isEmpty())
-                .map(lines -> "; the last lines of " + folder.logs(node.name()).resolve(fileName(system)) + ":"
+                .map(lines -> "; the last lines of " + folder.logs(node.name()).resolve(fileName(node)) + ":"
                         + Excerpts.indented(lines));
     }
 
-    private static String fileName(SystemUnderTest system) {
-        String log = system.logs().get(0);
-        return log.substring(log.lastIndexOf('/') + 1);
+    private String fileName(Node node) {
+        SystemUnderTest system = field.system();
+        return NodeLogs.fileName(system.topology(field.cluster().names()), node.name(), system.logs().get(0));
     }
 }

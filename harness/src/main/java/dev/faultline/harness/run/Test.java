@@ -9,6 +9,7 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,6 +183,17 @@ public record Test(
         return stopOnViolation == null
                 ? realTime && !plan.wantsAll() && shape.timeLimit().compareTo(LONG) >= 0
                 : stopOnViolation;
+    }
+
+    /** The shape that the workload sees: it counts only the nodes that clients connect to. */
+    Shape clientShape() {
+        return new Shape(entryNodes(system, shape.nodes()), shape.clients(), shape.rate(), shape.timeLimit());
+    }
+
+    /** To how many of a system's nodes clients connect. */
+    static int entryNodes(SystemUnderTest system, int nodes) {
+        List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList();
+        return system.topology(names).entryAmong(names).size();
     }
 
     /** {@code <system>-<workload>}: the folder of its runs. */

@@ -324,7 +324,7 @@ public final class TestBuilder {
     }
 
     private Test resolved(Chosen chosen, Duration time, Seed seed, String command) {
-        int clients = Allowed.clients(chosenConcurrency(), nodes, workload);
+        int clients = Allowed.clients(chosenConcurrency(), Test.entryNodes(system, nodes), workload);
         return new Test(
                 system,
                 schedule == null ? workload : asked(schedule, clients),
@@ -354,13 +354,13 @@ public final class TestBuilder {
         if (!hasSingleServerDefault()) {
             return CONCURRENCY;
         }
-        int group = workload.group(nodes);
+        int group = workload.group(1);
         return Integer.toString((SINGLE_SERVER_CLIENTS + group - 1) / group * group);
     }
 
     /** Stored replays rely on the default of simulated runs, and the command {@code faults} has no {@code --concurrency}. */
     private boolean hasSingleServerDefault() {
-        return nodes == 1 && !eachOnce && !chosenProvider().equals("sim");
+        return Test.entryNodes(system, nodes) == 1 && !eachOnce && !chosenProvider().equals("sim");
     }
 
     private String chosenProvider() {

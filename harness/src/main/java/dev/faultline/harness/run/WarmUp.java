@@ -52,13 +52,13 @@ record WarmUp(Connections connections, Clock clock, BooleanSupplier givenUp) {
         return shape.rate() >= FAST && shape.timeLimit().compareTo(HARNESS.multipliedBy(5)) >= 0;
     }
 
-    void before(Workload.Shape shape, Cluster cluster, Progress progress) throws InterruptedException {
+    void before(Workload.Shape shape, Cluster cluster, List<Node> entry, Progress progress) throws InterruptedException {
         if (givenUp.getAsBoolean()) {
             return;
         }
         long began = clock.nanos();
         harness(shape);
-        String driver = driver(shape, cluster, ProcessorTime::compilingNanos);
+        String driver = driver(shape, cluster, entry, ProcessorTime::compilingNanos);
         progress.step("warmed up", "Faultline's own code" + driver, (clock.nanos() - began) / 1_000_000);
     }
 
@@ -71,14 +71,14 @@ record WarmUp(Connections connections, Clock clock, BooleanSupplier givenUp) {
     }
 
     /** Round after round until the compiler rests or the time is up; tells how far it came. */
-    String driver(Workload.Shape shape, Cluster cluster, LongSupplier compilingNanos) {
+    String driver(Workload.Shape shape, Cluster cluster, List<Node> entry, LongSupplier compilingNanos) {
         long end =
                 clock.nanos() + Math.min(DRIVER_MAX.toNanos(), shape.timeLimit().toNanos());
         long exercises = 0;
         while (clock.nanos() + ROUND.toNanos() <= end && !givenUp.getAsBoolean()) {
             long before = compilingNanos.getAsLong();
             long roundEnd = clock.nanos() + ROUND.toNanos();
-            exercises += round(shape, cluster, roundEnd);
+            exercises += round(shape, cluster, entry, roundEnd);
             if (clock.nanos() < roundEnd) {
                 break; // no client got through it
             }
@@ -89,8 +89,7 @@ record WarmUp(Connections connections, Clock clock, BooleanSupplier givenUp) {
         return exercises == 0 ? "" : " and part of the driver";
     }
 
-    private long round(Workload.Shape shape, Cluster cluster, long endNanos) {
-        List<Node> nodes = cluster.nodes();
+    private long round(Workload.Shape shape, Cluster cluster, List<Node> nodes, long endNanos) {
         int clients = Math.min(shape.clients(), CLIENTS_PER_NODE * nodes.size());
         AtomicLong exercises = new AtomicLong();
         BooleanSupplier again = () -> {

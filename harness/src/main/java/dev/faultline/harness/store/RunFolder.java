@@ -209,6 +209,11 @@ public record RunFolder(Path path) {
         return logs().resolve(node);
     }
 
+    /** The log of a service that ran beside the nodes, such as a setup step. Checks do not read it. */
+    public Path serviceLog(String service) {
+        return path.resolve("service logs").resolve(service + ".log");
+    }
+
     /** The directory of the packet captures. They may contain passwords, so it is not passed on with the run. */
     public Path captures() {
         return path.resolve("captures");

@@ -45,7 +45,8 @@ public final class Action {
 
         /**
          * A command in the node's container, or on the node if the system is not made of images. It succeeds with exit
-         * code 0. {@code {node}} and {@code {host}} stand for the node's name and address.
+         * code 0. {@code {node}} and {@code {host}} stand for the node's name and address. If the node runs a service
+         * with a client port, {@code {port}} stands for that port.
          */
         static Step inNode(String... command) {
             return new NodeCommand(CommandLine.of(command));

@@ -14,6 +14,8 @@ record CommandLine(List<String> arguments) {
     /** {@code ${host}} is a variable of the shell and stays as it is. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{(node|host)}(?::(\\d{1,5})(?!\\d))?");
 
+    private static final Pattern PORT = Pattern.compile("(?<!\\$)\\{port}");
+
     static CommandLine of(String... arguments) {
         if (arguments.length == 0) {
             throw new IllegalArgumentException("command: must not be empty");
@@ -24,6 +26,7 @@ record CommandLine(List<String> arguments) {
     /** @param endpoint returns the {@code host:port} at which the command reaches a port of the node */
     List<String> on(Node node, IntFunction<String> endpoint) {
         return arguments.stream()
+                .map(argument -> withPort(argument, node))
                 .map(argument -> PLACEHOLDER.matcher(argument).replaceAll(found -> {
                     String port = found.group(2);
                     String value = found.group(1).equals("node")
@@ -32,6 +35,12 @@ record CommandLine(List<String> arguments) {
                     return Matcher.quoteReplacement(value);
                 }))
                 .toList();
+    }
+
+    private static String withPort(String argument, Node node) {
+        return node.clientPort()
+                .map(port -> PORT.matcher(argument).replaceAll(port.toString()))
+                .orElse(argument);
     }
 
     /**

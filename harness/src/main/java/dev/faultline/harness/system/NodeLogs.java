@@ -3,6 +3,8 @@ package dev.faultline.harness.system;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.io.BufferedOutputStream;
@@ -27,21 +29,40 @@ public final class NodeLogs {
 
     /** Copies a log into a folder and returns the file. */
     public static Path collect(SystemUnderTest system, Cluster cluster, Node node, String log, Path folder) {
-        Path file = folder.resolve(Path.of(log).getFileName().toString());
-        if (!(system instanceof KeepsLog keeps)) {
+        Path file = folder.resolve(fileName(system.topology(cluster.names()), node.name(), log));
+        if (system instanceof KeepsLog keeps) {
+            keep(file, out -> keeps.copyLog(cluster, node, LINES_MAX, out));
+        } else {
             download(node, log, file);
-            return file;
         }
+        return file;
+    }
+
+    /** The name under which a node's log is kept. In a system with groups, a container's output is named after its service. */
+    public static String fileName(Topology topology, String node, String log) {
+        return topology.groups().isEmpty() || log.contains("/") ? Path.of(log).getFileName().toString() : topology.nameOf(node) + ".log";
+    }
+
+    /** Copies the log of a service that runs beside the nodes to a file. */
+    public static void collect(Guests guests, String neighbour, Path file) {
+        keep(file, out -> guests.copyLog(neighbour, LINES_MAX, out));
+    }
+
+    @FunctionalInterface
+    private interface Source {
+        void copyTo(OutputStream out) throws IOException;
+    }
+
+    private static void keep(Path file, Source log) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(Objects.requireNonNull(file.getParent()));
             try (OutputStream out = masking(file)) {
-                keeps.copyLog(cluster, node, LINES_MAX, out);
+                log.copyTo(out);
             }
             if (Files.size(file) == 0) {
                 // It was asked for, and is no log that nobody has.
                 Files.writeString(file, "The system wrote no log output.\n");
             }
-            return file;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }

@@ -66,6 +66,7 @@ class WarmUpTest {
                 .driver(
                         new Workload.Shape(1, 1, 500, Duration.ofSeconds(limitSeconds)),
                         cluster,
+                        cluster.nodes(),
                         () -> Math.min(clock.nanos() - began, compilingSeconds * SECOND));
         return (clock.nanos() - began) / SECOND + " s" + told;
     }

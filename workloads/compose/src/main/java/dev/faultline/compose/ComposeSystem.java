@@ -2,6 +2,8 @@ package dev.faultline.compose;
 
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.secret.Secrets;
@@ -9,8 +11,10 @@ import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The system under test that a Compose file and its {@code x-faultline} section describe. */
 public final class ComposeSystem {
@@ -56,27 +60,36 @@ public final class ComposeSystem {
         if (trial.client().offered() instanceof TakesOperations) {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it
         }
-        Places places = new Places(file.project().name(), trial.nodes());
+        Places places = new Places(file.project().name(), trial.nodes(), trial.ports());
         StartOrder order = new StartOrder(file, trial, places);
-        Systems systems = Systems.of(file.project().name(), node -> new OnNode(places.on(node)))
-                .ports(trial.ports())
+        Function<Node, Guest> guests = node -> new OnNode(places.on(node));
+        Systems systems = Systems.of(file.project().name(), guests)
+                .members(places::member)
                 .nodes(places.range())
                 .hosts(places::host)
                 .images(order::images)
                 .before(order)
                 .check(order.check())
                 .once(order)
-                .quorum(trial.quorum())
                 .options(trial.options().toArray(Option[]::new))
                 .client(trial.client().offered(), trial.client().services().toArray(Class<?>[]::new))
                 .origin(new Origin(sources.word(), PlainYaml.of(secrets.masked()), variables));
-        trial.client().actions().forEach(systems::action);
+        if (trial.entry().isEmpty()) { // they use the client's protocol, which other nodes need not speak
+            trial.client().actions().forEach(systems::action);
+        }
         trial.actions().forEach(systems::action);
         trial.limits().start().ifPresent(systems::startsWithin);
         trial.limits().restart().ifPresent(systems::restartsWithin);
         trial.limits().slow().ifPresent(systems::slowAfter);
-        trial.data().ifPresent(systems::data);
-        trial.leader().ifPresent(systems::leader);
+        trial.entry().ifPresent(systems::entry);
+        for (Group group : trial.groups()) {
+            if (trial.grouped()) {
+                List<String> services = List.copyOf(group.ports().keySet());
+                systems.group(group.name(), services, group.describe(Systems.of(group.name(), guests)));
+            } else {
+                group.describe(systems);
+            }
+        }
         return new Described(systems.build(), file.missing());
     }
 }

@@ -16,24 +16,22 @@ final class DeclaredActions {
     private static final List<String> KEYS = List.of(
             "type", "about", "run", "heal", "proof", "stops-node", "expected-logs", "target", "hold", "timeout");
 
-    private final Setting section;
-    private final int port;
+    private final boolean hasLeader;
     private final Path directory;
 
-    private DeclaredActions(Setting section, int port, Path directory) {
-        this.section = section;
-        this.port = port;
+    private DeclaredActions(boolean hasLeader, Path directory) {
+        this.hasLeader = hasLeader;
         this.directory = directory;
     }
 
     /**
      * The actions of the {@code x-faultline} section.
      *
-     * @param port the client port, for which {@code {port}} stands
+     * @param hasLeader whether the section says how to find a leader
      * @param directory the working directory of commands on this machine
      */
-    static List<Action> of(Setting section, int port, Path directory) {
-        DeclaredActions reader = new DeclaredActions(section, port, directory);
+    static List<Action> of(Setting section, boolean hasLeader, Path directory) {
+        DeclaredActions reader = new DeclaredActions(hasLeader, directory);
         return section.get("actions").map(Setting::entries).orElse(List.of()).stream()
                 .map(reader::action)
                 .toList();
@@ -67,7 +65,7 @@ final class DeclaredActions {
 
     private boolean isLeader(Setting target) {
         boolean leader = target.oneOf("any", "leader").equals("leader");
-        if (leader && section.get("leader").isEmpty()) {
+        if (leader && !hasLeader) {
             throw target.wrong("leader needs " + ComposeFile.SECTION + ".leader, which says how to find the leader");
         }
         return leader;
@@ -86,9 +84,7 @@ final class DeclaredActions {
         if (arguments.isEmpty() || (command.isText() && command.text().isBlank())) {
             throw command.wrong("must be a command, but is empty");
         }
-        return arguments.stream()
-                .map(argument -> argument.replaceAll("(?<!\\$)\\{port}", Integer.toString(port)))
-                .toArray(String[]::new);
+        return arguments.toArray(String[]::new);
     }
 
     private static Function<Setting, Action> timed(Function<Duration, Action> change) {

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * success and contains a string.
  */
 final class LeaderTest implements LeaderFinder {
-    private static final Pattern PLACE = Pattern.compile("\\{host}:(\\d{1,5})");
+    private static final Pattern PLACE = Pattern.compile("\\{host}:(?:(\\d{1,5})|\\{port})");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final List<String> command;
@@ -70,21 +70,29 @@ final class LeaderTest implements LeaderFinder {
         }
         leader.allow(List.of("url", "holds"));
         Setting url = leader.need("url");
-        if (!url.text().matches("http://\\{host}:\\d{1,5}(/\\S*)?")) {
+        if (!url.text().matches("http://\\{host}:(\\d{1,5}|\\{port})(/\\S*)?")) {
             throw url.wrong("must be a URL such as http://{host}:8008/leader, not \"" + url.text() + "\"");
         }
         return new LeaderTest(
                 List.of(), url.text(), leader.get("holds", Setting::text).orElse(""), timeout);
     }
 
-    /** The port that the URL names. */
+    /** The port that the URL names as a number. */
     Optional<Integer> port() {
-        return Optional.of(PLACE.matcher(url)).filter(Matcher::find).map(place -> Integer.parseInt(place.group(1)));
+        return Optional.of(PLACE.matcher(url))
+                .filter(Matcher::find)
+                .map(place -> place.group(1))
+                .map(Integer::valueOf);
     }
 
     @Override
     public boolean startsPrograms() {
         return !command.isEmpty();
+    }
+
+    @Override
+    public Optional<Node> leader(Cluster cluster) throws IOException {
+        return leader(cluster, cluster.nodes());
     }
 
     /**
@@ -93,9 +101,8 @@ final class LeaderTest implements LeaderFinder {
      * @throws IOException with the answers of all nodes, unless exactly one leads
      */
     @Override
-    public Optional<Node> leader(Cluster cluster) throws IOException {
-        List<Node> nodes = cluster.nodes();
-        Duration limit = timeout.orElseGet(() -> derived.next(healthTimeout(cluster)));
+    public Optional<Node> leader(Cluster cluster, List<Node> nodes) throws IOException {
+        Duration limit = timeout.orElseGet(() -> derived.next(healthTimeout(cluster, nodes)));
         List<Answer> answers = cluster.map(nodes, node -> ask(node, cluster, limit));
         List<Node> leaders = nodes.stream()
                 .filter(node -> answers.get(nodes.indexOf(node)).leads())
@@ -111,11 +118,11 @@ final class LeaderTest implements LeaderFinder {
         throw new IOException(Excerpts.byNode(summaries));
     }
 
-    private static Duration healthTimeout(Cluster cluster) {
+    private static Duration healthTimeout(Cluster cluster, List<Node> nodes) {
         if (!(cluster instanceof Guests guests)) {
             return Duration.ZERO;
         }
-        return cluster.nodes().stream()
+        return nodes.stream()
                 .flatMap(node -> guests.check(node).stream())
                 .map(GuestCheck::timeout)
                 .max(Duration::compareTo)
@@ -145,9 +152,8 @@ final class LeaderTest implements LeaderFinder {
 
     private Answer get(Node node, Duration limit) throws IOException, InterruptedException {
         long began = clock.nanos();
-        Matcher place = PLACE.matcher(url);
-        String filled =
-                place.replaceAll(port -> Matcher.quoteReplacement(node.endpoint(Integer.parseInt(port.group(1)))));
+        int port = port().or(node::clientPort).orElseThrow(() -> new IOException("the service has no port"));
+        String filled = PLACE.matcher(url).replaceAll(Matcher.quoteReplacement(node.endpoint(port)));
         HttpResponse<String> answer = HTTP.send(
                 HttpRequest.newBuilder(URI.create(filled)).timeout(limit).build(),
                 HttpResponse.BodyHandlers.ofString());

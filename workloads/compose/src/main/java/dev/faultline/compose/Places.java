@@ -4,11 +4,14 @@ import dev.faultline.compose.internal.HostNames;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.system.NodeRange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Which service runs on which node: one after the other in the order of the file, replicas side by side. */
 final class Places {
@@ -17,9 +20,11 @@ final class Places {
     private final String project;
     private final List<Service> inTurn = new ArrayList<>();
     private final boolean anyNumber;
+    private final Map<String, Ports> ports;
 
-    Places(String project, List<Service> nodes) {
+    Places(String project, List<Service> nodes, Map<String, Ports> ports) {
         this.project = project;
+        this.ports = ports;
         nodes.forEach(service -> {
             for (int replica = 0; replica < service.replicas(); replica++) {
                 inTurn.add(service);
@@ -27,7 +32,8 @@ final class Places {
         });
         this.anyNumber = nodes.size() == 1;
         if (inTurn.size() > NODES_MAX) {
-            throw nodes.get(0).at().wrong("there can be at most " + NODES_MAX + " nodes, not " + inTurn.size());
+            throw nodes.get(0).at().wrong("there can be at most " + NODES_MAX + " nodes, not " + inTurn.size()
+                    + "; leave the services that need no faults out of nodes, and they run beside the nodes");
         }
     }
 
@@ -51,12 +57,25 @@ final class Places {
 
     /** A node answers to the names that its service has in Compose. */
     HostSettings host(String node) {
+        return host(project, on(node), replica(node));
+    }
+
+    /** Which of its service's containers a node is, from 1. */
+    private int replica(String node) {
+        String service = on(node).name();
+        return (int) IntStream.rangeClosed(1, number(node))
+                .filter(number -> on("n" + number).name().equals(service))
+                .count();
+    }
+
+    Topology.Member member(String node) {
         Service service = on(node);
-        Map<Service, Integer> replicas = new HashMap<>();
-        for (int number = 1; number <= number(node); number++) {
-            replicas.merge(on("n" + number), 1, Integer::sum);
-        }
-        return host(project, service, replicas.getOrDefault(service, 1));
+        return new Topology.Member(
+                node,
+                container(service, replica(node)),
+                service.name(),
+                service.zone().orElse(null),
+                Objects.requireNonNull(ports.get(service.name())));
     }
 
     /** The host of one of a service's containers. */

@@ -36,7 +36,6 @@ final class StartOrder implements Before, Once {
     private final ComposeFile file;
     private final Trial trial;
     private final Places places;
-    private final int port;
     private final Conditions conditions;
 
     /** The cluster of each node, and what was started beside it. */
@@ -49,11 +48,12 @@ final class StartOrder implements Before, Once {
     private final Map<Cluster, Map<String, CompletableFuture<Boolean>>> released =
             Collections.synchronizedMap(new WeakHashMap<>());
 
+    private final Map<Cluster, Integer> stepsDone = Collections.synchronizedMap(new WeakHashMap<>());
+
     StartOrder(ComposeFile file, Trial trial, Places places) {
         this.file = file;
         this.trial = trial;
         this.places = places;
-        this.port = trial.ports().client().get(0);
         this.conditions = new Conditions(trial.limits().start(), this::failedProbe);
     }
 
@@ -94,15 +94,15 @@ final class StartOrder implements Before, Once {
         service.image().ready();
     }
 
-    /** A node serves when its port is open and its health check passes. */
+    /** A node serves when its port, if it has one, is open and its health check passes. */
     Check check() {
         return Check.explaining(this::failedProbe);
     }
 
     private Optional<String> failedProbe(Node node) throws Exception {
-        return Check.listensOn(port)
-                .failure(node)
-                .or(() -> Guests.of(cluster(node)).checkFailure(node));
+        Optional<Integer> port = places.member(node.name()).ports().client().stream().findFirst();
+        Optional<String> closed = port.isEmpty() ? Optional.empty() : Check.listensOn(port.get()).failure(node);
+        return closed.or(() -> Guests.of(cluster(node)).checkFailure(node));
     }
 
     private Cluster cluster(Node node) {
@@ -119,15 +119,23 @@ final class StartOrder implements Before, Once {
         file.services().values().stream()
                 .filter(service -> !isNode(service))
                 .forEach(service -> startBeside(service, cluster));
-        if (trial.once().isEmpty()) {
-            return;
+        // A failed step is tried again, but not the steps before it.
+        List<OnceUp> steps = trial.once();
+        for (int step = stepsDone.getOrDefault(cluster, 0); step < steps.size(); step++) {
+            run(steps.get(step), cluster);
+            stepsDone.put(cluster, step + 1);
         }
-        OnceUp once = trial.once().get();
+    }
+
+    private void run(OnceUp once, Cluster cluster) {
         if (once.service().isPresent()) {
             awaitEnd(once.service().get(), cluster);
             return;
         }
-        Node first = cluster.nodes().get(0);
+        Node first = cluster.nodes().stream()
+                .filter(node -> once.among().contains(places.on(node)))
+                .findFirst()
+                .orElseThrow();
         Duration limit = trial.limits().start().orElse(COMMAND);
         Shell.Result result = Guests.of(cluster).exec(first, limit, once.command());
         if (!result.ok()) {
@@ -140,7 +148,7 @@ final class StartOrder implements Before, Once {
     }
 
     private boolean needsNodes(Service service) {
-        return trial.once().flatMap(OnceUp::service).filter(service::equals).isPresent()
+        return trial.once().stream().flatMap(once -> once.service().stream()).anyMatch(service::equals)
                 || service.needs().stream()
                         .map(need -> service(need))
                         .anyMatch(needed -> isNode(needed) || needsNodes(needed));

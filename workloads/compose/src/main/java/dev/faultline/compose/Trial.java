@@ -11,36 +11,37 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.Action;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The section {@code x-faultline}: how the services of the file are put on trial.
  *
  * @param nodes the services whose containers are nodes, in the order of the file
  * @param options of the clients, with the defaults that the file gives them
- * @param quorum of the number of nodes, how many that reach each other must go on serving
+ * @param groups a single one with all nodes unless the section is {@code grouped}
+ * @param ports by service name
+ * @param once the setup steps in their order
  */
 record Trial(
         List<Service> nodes,
-        Ports ports,
+        List<Group> groups,
+        boolean grouped,
+        Optional<String> entry,
+        Map<String, Ports> ports,
         ClientKind client,
         List<Option> options,
-        Optional<OnceUp> once,
-        Optional<LeaderTest> leader,
-        Optional<String> data,
-        IntUnaryOperator quorum,
+        List<OnceUp> once,
         TimeLimits limits,
         List<Action> actions) {
     static final List<String> KEYS = List.of(
             "nodes",
+            "groups",
+            "entry",
             "client",
             "user",
             "password",
@@ -59,7 +60,6 @@ record Trial(
             "restarts-within",
             "slow-after",
             "leader-timeout");
-    private static final int PORT_MAX = 65_535;
 
     static Trial of(ComposeFile file, FileSecrets secrets) {
         Setting section = file.top()
@@ -71,73 +71,55 @@ record Trial(
                                                 + " is missing: it says how clients reach the system (./faultline init adds it to the file)"));
         section.allow(KEYS);
         StatedGuarantees.of(section); // Every command rejects a mistake there, although only hunt uses it.
-        List<Service> nodes = nodes(section, file.services());
         TimeLimits limits = TimeLimits.of(section);
-        Optional<LeaderTest> leader = section.get("leader", probe -> LeaderTest.of(probe, limits.leader()));
-        Ports ports = ports(section, nodes, leader.flatMap(LeaderTest::port));
-        ClientKind client = client(section, ports, file.project(), secrets);
+        List<Group> groups = Group.of(section, file.services(), limits.leader());
+        List<Service> nodes = file.services().values().stream()
+                .filter(service -> groups.stream().anyMatch(group -> group.services().contains(service)))
+                .toList();
+        boolean grouped = section.get("groups").isPresent();
+        List<OnceUp> once = new ArrayList<>();
+        for (Group group : grouped ? groups : List.<Group>of()) {
+            group.at().get("once", step -> OnceUp.of(step, file.services(), nodes, group.services())).ifPresent(once::add);
+        }
+        section.get("once", step -> OnceUp.of(step, file.services(), nodes, nodes)).ifPresent(once::add);
+        Map<String, Ports> ports = new LinkedHashMap<>();
+        groups.forEach(group -> ports.putAll(group.ports()));
+        Ports entered = entryPorts(section, grouped ? groups : List.of(), ports);
+        ClientKind client = client(section, entered, file.project(), secrets);
+        boolean hasLeader = groups.stream().anyMatch(group -> group.leader().isPresent());
         return new Trial(
                 nodes,
+                groups,
+                grouped,
+                section.get("entry", Setting::text),
                 ports,
                 client,
                 options(section, client),
-                section.get("once", once -> OnceUp.of(once, file.services(), nodes)),
-                leader,
-                section.get("data", Trial::folder),
-                section.get("quorum", Trial::quorum).orElse(Trial::majority),
+                once,
                 limits,
-                DeclaredActions.of(
-                        section, ports.client().get(0), file.project().folder()));
+                DeclaredActions.of(section, hasLeader, file.project().folder()));
     }
 
-    private static List<Service> nodes(Setting section, Map<String, Service> services) {
-        Set<String> names = new LinkedHashSet<>();
-        for (Setting name : section.get("nodes").map(Setting::each).orElse(List.of())) {
-            if (!services.containsKey(name.text())) {
-                throw name.wrong(
-                        "there is no service named " + name.text() + " (" + String.join(", ", services.keySet()) + ")");
+    /** Checks {@code entry}, and returns the ports of the first service that clients connect to. */
+    private static Ports entryPorts(Setting section, List<Group> groups, Map<String, Ports> ports) {
+        Map<String, Map<String, Ports>> choices = new LinkedHashMap<>();
+        groups.forEach(group -> choices.put(group.name(), group.ports()));
+        ports.forEach((service, own) -> choices.putIfAbsent(service, Map.of(service, own)));
+        String allowed = " (" + String.join(", ", choices.keySet()) + ")";
+        Optional<Setting> entry = section.get("entry");
+        if (entry.isEmpty() && groups.size() > 1) {
+            throw section.wrong("entry is missing: name the group or service that clients connect to" + allowed);
+        }
+        Map<String, Ports> entered = entry.isEmpty() ? ports : choices.get(entry.get().text());
+        if (entered == null) {
+            throw entry.get().wrong("must be a group or a service that is a node" + allowed + ", not " + entry.get().text());
+        }
+        entered.forEach((service, own) -> {
+            if (own.client().isEmpty()) {
+                throw entry.orElse(section).wrong("clients connect to " + service + ", so it needs a port");
             }
-            names.add(name.text());
-        }
-        List<Service> nodes = services.values().stream()
-                .filter(service -> names.isEmpty() || names.contains(service.name()))
-                .filter(service -> service.replicas() > 0)
-                .toList();
-        if (nodes.isEmpty()) {
-            throw section.wrong("none of the services can be a node");
-        }
-        return nodes;
-    }
-
-    /**
-     * Where nothing is said of ports, those count that the services publish or expose.
-     *
-     * @param asked where nodes are asked who leads, which has to be reached from here as well
-     */
-    private static Ports ports(Setting section, List<Service> nodes, Optional<Integer> asked) {
-        Set<Integer> told = nodes.stream()
-                .flatMap(service -> service.ports().stream())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        Optional<Integer> port = section.get("port", value -> (int) value.number(1, PORT_MAX));
-        if (port.isEmpty() && told.size() != 1) {
-            throw section.wrong("port is missing: set the port that clients connect to"
-                    + (told.isEmpty() ? "" : ", which may be one of " + numbers(told)));
-        }
-        List<Integer> clients = Stream.concat(
-                        Stream.of(port.orElseGet(() -> told.iterator().next())), asked.stream())
-                .distinct()
-                .toList();
-        clients.forEach(told::remove);
-        List<Integer> peers = section.get("peer-ports")
-                .map(all -> all.each().stream()
-                        .map(value -> (int) value.number(1, PORT_MAX))
-                        .toList())
-                .orElse(List.copyOf(told));
-        return new Ports(clients, peers);
-    }
-
-    private static String numbers(Set<Integer> ports) {
-        return ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        });
+        return entered.values().iterator().next();
     }
 
     private static ClientKind client(Setting section, Ports ports, Project project, FileSecrets secrets) {
@@ -173,10 +155,6 @@ record Trial(
         }
     }
 
-    private static int majority(int nodes) {
-        return nodes / 2 + 1;
-    }
-
     private static List<Option> options(Setting section, ClientKind client) {
         Map<String, Option> options = new TreeMap<>();
         client.options().forEach(option -> options.put(option.name(), option));
@@ -205,26 +183,5 @@ record Trial(
         others.remove(word);
         others.add(0, word);
         return Option.oneOf(option.name(), option.meaning(), others.toArray(String[]::new));
-    }
-
-    private static IntUnaryOperator quorum(Setting quorum) {
-        return switch (quorum.text()) {
-            case "majority" -> Trial::majority;
-            case "all" -> nodes -> nodes;
-            default -> {
-                if (!quorum.text().matches("[1-9]\\d?")) {
-                    throw quorum.wrong("must be majority, all or a number of nodes, not \"" + quorum.text() + "\"");
-                }
-                int number = (int) quorum.number(1, 99);
-                yield nodes -> Math.min(number, nodes);
-            }
-        };
-    }
-
-    private static String folder(Setting data) {
-        if (!data.text().startsWith("/")) {
-            throw data.wrong("must be an absolute path in the nodes' containers, not \"" + data.text() + "\"");
-        }
-        return data.text();
     }
 }

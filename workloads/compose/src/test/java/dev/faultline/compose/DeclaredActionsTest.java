@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.catalogue.Faults;
@@ -23,7 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeclaredActionsTest {
     private static final Node NODE =
-            new Node("n2", "n2.test", null, port -> InetSocketAddress.createUnresolved("localhost", port + 1));
+            new Node(
+                    "n2",
+                    "n2.test",
+                    null,
+                    port -> InetSocketAddress.createUnresolved("localhost", port + 1),
+                    new Topology.Member("n2", "db-2", "db", null, Ports.client(7000)));
 
     @TempDir
     Path folder;

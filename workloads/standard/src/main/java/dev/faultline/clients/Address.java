@@ -31,7 +31,7 @@ public record Address(String text, List<Integer> ports) {
     public String of(Node node) {
         String filled = NAMED.matcher(text)
                 .replaceAll(named -> Matcher.quoteReplacement(node.endpoint(Integer.parseInt(named.group(1)))));
-        return ports.isEmpty() ? filled : filled(filled, node.fromHere(ports.get(0)));
+        return ports.isEmpty() ? filled : filled(filled, fromHere(node));
     }
 
     /** The address with a sample host and port, for checking that it is well-formed. */
@@ -50,8 +50,15 @@ public record Address(String text, List<Integer> ports) {
             throw new IllegalArgumentException("client: \"" + text + "\" must have the form " + form);
         }
         Matcher named = NAMED.matcher(text);
-        int port = named.find() ? Integer.parseInt(named.group(1)) : ports.get(0);
+        if (!named.find()) {
+            return this::fromHere;
+        }
+        int port = Integer.parseInt(named.group(1));
         return node -> node.fromHere(port);
+    }
+
+    private InetSocketAddress fromHere(Node node) {
+        return node.fromHere(node.clientPort().orElse(ports.get(0)));
     }
 
     /** Whether it leads to each node, and not always to the same place. */

@@ -45,7 +45,6 @@ final class Containers {
     private final List<Resource> networks = new CopyOnWriteArrayList<>();
     private final List<Resource> volumes = new CopyOnWriteArrayList<>();
     private final List<String> dialled = new CopyOnWriteArrayList<>();
-    private final PublishedPorts ports;
     private final Subnet subnet;
     private final Access access;
 
@@ -54,7 +53,6 @@ final class Containers {
      *
      * @param disks whether nodes may mount file systems of their own
      * @param hosts of a node's name, what a system wants of it
-     * @param ports what is published of nodes that are not reached otherwise
      * @param forced how nodes are to be reached; empty: as it turns out
      */
     Containers(
@@ -64,13 +62,11 @@ final class Containers {
             String run,
             boolean disks,
             Function<String, HostSettings> hosts,
-            PublishedPorts ports,
             Optional<Access> forced) {
         this.client = client;
         this.images = images;
         this.disks = disks;
         this.hosts = hosts;
-        this.ports = ports;
         this.labels = owner.labels(run);
         // The start time too: in containers, harnesses often have the same process id.
         String start = Long.toString(owner.start(), Character.MAX_RADIX);
@@ -155,8 +151,12 @@ final class Containers {
         return prefix + "-" + node;
     }
 
-    /** Starts a node and its Toxiproxy, and returns the way to it; neither may answer yet then. */
-    Node.Way start(String name, String address, SshKey login, SshKey host) {
+    /**
+     * Starts a node and its Toxiproxy, and returns the way to it; neither may answer yet then.
+     *
+     * @param ports what is published if the node's address cannot be reached
+     */
+    Node.Way start(String name, String address, PublishedPorts ports, SshKey login, SshKey host) {
         HostConfig isolated = NodeRights.on(prefix, disks);
         if (access == Access.PORTS) {
             isolated.withPortBindings(ports.bindings());
@@ -175,10 +175,10 @@ final class Containers {
                         .withHostConfig(HostConfig.newHostConfig().withNetworkMode("container:" + node))
                         .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
                         .withCmd("-host=0.0.0.0"));
-        return way(node, address);
+        return way(node, address, ports);
     }
 
-    private Node.Way way(String node, String address) {
+    private Node.Way way(String node, String address, PublishedPorts ports) {
         if (access == Access.ADDRESSES) {
             direct(List.of(address));
             return port -> InetSocketAddress.createUnresolved(address, port);

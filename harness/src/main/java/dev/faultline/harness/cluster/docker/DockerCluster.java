@@ -7,6 +7,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A cluster of containers. None of them is stopped or restarted while it stands: the rules of its network would be gone. */
@@ -32,6 +34,8 @@ final class DockerCluster implements Cluster, Guests {
     private static final Duration BOOT_PATIENCE = Duration.ofSeconds(30);
 
     private final Containers containers;
+    private final Ports ports;
+    private final Function<String, Optional<Topology.Member>> members;
     private final Clock clock;
     private final KernelClock kernelClock;
     private final SshKey client = SshKey.fresh("faultline-client");
@@ -44,8 +48,11 @@ final class DockerCluster implements Cluster, Guests {
     private final NeighbourContainers neighbours;
     private int numbersGiven;
 
-    private DockerCluster(Containers containers, int count, Ports ports, Clock clock) {
+    private DockerCluster(
+            Containers containers, int count, Ports ports, Function<String, Optional<Topology.Member>> members, Clock clock) {
         this.containers = containers;
+        this.ports = ports;
+        this.members = members;
         this.clock = clock;
         this.kernelClock = new KernelClock(clock);
         this.guests = containers.guests(clock);
@@ -60,21 +67,24 @@ final class DockerCluster implements Cluster, Guests {
         }
     }
 
-    static DockerCluster of(Containers containers, int count, Ports ports, Clock clock) {
-        return new DockerCluster(containers, count, ports, clock);
+    static DockerCluster of(
+            Containers containers, int count, Ports ports, Function<String, Optional<Topology.Member>> members, Clock clock) {
+        return new DockerCluster(containers, count, ports, members, clock);
     }
 
     private Node start(int number) {
         String name = nameOf(number);
         String address = containers.subnet().node(number);
         SshKey host = SshKey.fresh("faultline-" + name);
-        Node.Way way = containers.start(name, address, client, host);
+        Optional<Topology.Member> member = members.apply(name);
+        Ports own = member.map(Topology.Member::ports).orElse(ports);
+        Node.Way way = containers.start(name, address, new PublishedPorts(ProxiedNetwork.published(own)), client, host);
         InetSocketAddress sshd = way.to(SSH_PORT);
         SshShell shell =
                 new SshShell(name, sshd.getHostString(), sshd.getPort(), "root", client, host.publicKey(), clock);
         shells.add(shell);
         shell.awaitReachable(BOOT_PATIENCE);
-        return new Node(name, address, shell, way);
+        return new Node(name, address, shell, way, member.orElse(null));
     }
 
     private static String nameOf(int number) {
@@ -175,6 +185,16 @@ final class DockerCluster implements Cluster, Guests {
     @Override
     public List<String> lastLines(Neighbour neighbour) {
         return neighbours.lastLines(neighbour);
+    }
+
+    @Override
+    public List<String> neighbours() {
+        return neighbours.names();
+    }
+
+    @Override
+    public void copyLog(String neighbour, int lines, OutputStream to) throws IOException {
+        neighbours.copyLog(neighbour, lines, to);
     }
 
     @Override

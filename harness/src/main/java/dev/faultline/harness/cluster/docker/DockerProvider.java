@@ -7,9 +7,8 @@ import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -28,6 +27,7 @@ public final class DockerProvider implements Provider {
     private final boolean disks;
     private final Function<String, HostSettings> hosts;
     private final @Nullable UnaryOperator<String> addTierPrograms;
+    private final Function<String, Optional<Topology.Member>> members;
 
     /**
      * Nothing is asked of the engine yet.
@@ -36,12 +36,12 @@ public final class DockerProvider implements Provider {
      *     {@link Sweep} of the next start
      */
     public DockerProvider(Images images, boolean ryuk, Clock clock) {
-        this(images, clock, false, node -> HostSettings.PLAIN, null);
+        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), null);
     }
 
     /** @param addTierPrograms finds or builds the image that adds the programs for faults between tiers to a node image */
     public DockerProvider(Images images, Clock clock, UnaryOperator<String> addTierPrograms) {
-        this(images, clock, false, node -> HostSettings.PLAIN, addTierPrograms);
+        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), addTierPrograms);
     }
 
     private DockerProvider(
@@ -49,12 +49,14 @@ public final class DockerProvider implements Provider {
             Clock clock,
             boolean disks,
             Function<String, HostSettings> hosts,
+            Function<String, Optional<Topology.Member>> members,
             @Nullable UnaryOperator<String> addTierPrograms) {
         this.addTierPrograms = addTierPrograms;
         this.images = images;
         this.clock = clock;
         this.disks = disks;
         this.hosts = hosts;
+        this.members = members;
     }
 
     /**
@@ -85,14 +87,14 @@ public final class DockerProvider implements Provider {
 
     /** As a cluster would find it, by a network that is there for a moment. */
     private Access access() {
-        Containers trial = containers(Owner.current(), "trial", new Ports(List.of(), List.of()));
+        Containers trial = containers(Owner.current(), "trial");
         trial.close();
         return trial.access();
     }
 
     @Override
     public Provider withFailingDisks() {
-        return new DockerProvider(images, clock, true, hosts, addTierPrograms);
+        return new DockerProvider(images, clock, true, hosts, members, addTierPrograms);
     }
 
     @Override
@@ -101,12 +103,17 @@ public final class DockerProvider implements Provider {
             return Provider.super.withTierPrograms();
         }
         Images extended = new Images(addTierPrograms.apply(images.node()), images.toxiproxy());
-        return new DockerProvider(extended, clock, disks, hosts, UnaryOperator.identity());
+        return new DockerProvider(extended, clock, disks, hosts, members, UnaryOperator.identity());
     }
 
     @Override
     public Provider withHosts(Function<String, HostSettings> wanted) {
-        return new DockerProvider(images, clock, disks, wanted, addTierPrograms);
+        return new DockerProvider(images, clock, disks, wanted, members, addTierPrograms);
+    }
+
+    @Override
+    public Provider withMembers(Function<String, Optional<Topology.Member>> wanted) {
+        return new DockerProvider(images, clock, disks, hosts, wanted, addTierPrograms);
     }
 
     @Override
@@ -128,17 +135,16 @@ public final class DockerProvider implements Provider {
     }
 
     private Cluster make(Owner owner, String run, int nodes, Ports ports) {
-        Containers containers = containers(owner, run, ports);
+        Containers containers = containers(owner, run);
         try {
-            return DockerCluster.of(containers, nodes, ports, clock);
+            return DockerCluster.of(containers, nodes, ports, members, clock);
         } catch (RuntimeException e) {
             throw cleanedUp(containers, e);
         }
     }
 
-    private Containers containers(Owner owner, String run, Ports ports) {
-        PublishedPorts published = new PublishedPorts(ProxiedNetwork.published(ports));
-        return new Containers(Engine.client(), images, owner, run, disks, hosts, published, forced());
+    private Containers containers(Owner owner, String run) {
+        return new Containers(Engine.client(), images, owner, run, disks, hosts, forced());
     }
 
     private void requireImages(DockerClient client) {

@@ -146,6 +146,16 @@ public interface Guests {
         return List.of(lastWords(neighbour));
     }
 
+    /** The names of the neighbours that were started, including those that have ended. */
+    default List<String> neighbours() {
+        return List.of();
+    }
+
+    /** Writes the last lines of the output of one of the {@link #neighbours}. */
+    default void copyLog(String neighbour, int lines, OutputStream to) throws IOException {
+        throw new IllegalArgumentException(neighbour + " was not started");
+    }
+
     /** The engine's name of a volume that containers of this cluster share; made when first asked for, gone with the cluster. */
     String volume(String name);
 }

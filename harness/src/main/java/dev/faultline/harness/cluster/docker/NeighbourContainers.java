@@ -12,6 +12,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -80,25 +81,33 @@ final class NeighbourContainers {
     }
 
     String id(Neighbour neighbour) {
-        return started(neighbour).id();
+        return started(neighbour.name()).id();
     }
 
-    private Made started(Neighbour neighbour) {
-        Made container = made.get(neighbour.name());
+    private Made started(String name) {
+        Made container = made.get(name);
         if (container == null) {
-            throw new ProviderException(neighbour.name() + " was not started", null);
+            throw new ProviderException(name + " was not started", null);
         }
         return container;
     }
 
     Optional<GuestCheck> check(Neighbour neighbour) {
-        return started(neighbour).check();
+        return started(neighbour.name()).check();
+    }
+
+    List<String> names() {
+        return made.keySet().stream().sorted().toList();
+    }
+
+    void copyLog(String name, int lines, OutputStream to) throws IOException {
+        GuestLog.copy(client, started(name).id(), lines, to);
     }
 
     List<String> lastLines(Neighbour neighbour) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try {
-            GuestLog.copy(client, id(neighbour), 20, said);
+            copyLog(neighbour.name(), 20, said);
         } catch (DockerException | IOException e) {
             return List.of("its log cannot be read: " + e.getMessage());
         }

@@ -44,7 +44,7 @@ final class ProxiedNode {
         this.gateway = gateway;
         this.ports = ports;
         this.shared = shared;
-        this.plan = new ProxyPlan(node.address(), ports);
+        this.plan = new ProxyPlan(node.address(), node.portsOr(ports));
         this.proxies = new Proxies(node.name(), node.fromHere(ProxyPlan.API_PORT));
         this.probe = new Probe(node.shell());
     }
@@ -71,7 +71,7 @@ final class ProxiedNode {
 
     /** Rules, proxies and probe for a node on which no system runs yet. */
     void install(Collection<Node> peers) {
-        peers.forEach(peer -> plan.addPeer(peer.name(), peer.address()));
+        peers.forEach(this::planPeer);
         proxies.awaitApi();
         proxies.create(plan.specs());
         restore(chains(peers) + Rules.redirects(plan.specs(), gateway));
@@ -79,6 +79,10 @@ final class ProxiedNode {
             probe.start(address(), peers.stream().map(Node::address).toList());
             return name();
         });
+    }
+
+    private List<ProxyPlan.Spec> planPeer(Node peer) {
+        return plan.addPeer(peer.name(), peer.address(), peer.portsOr(ports).peer());
     }
 
     private String chains(Collection<Node> peers) {
@@ -93,7 +97,7 @@ final class ProxiedNode {
 
     /** The way to a node that has come. */
     void addPeer(Node peer) {
-        List<ProxyPlan.Spec> added = plan.addPeer(peer.name(), peer.address());
+        List<ProxyPlan.Spec> added = planPeer(peer);
         proxies.create(added);
         restore(Rules.redirects(added, gateway));
         onNode(() -> {

@@ -61,7 +61,7 @@ final class ProxyPlan {
                 throw new IllegalArgumentException("port " + reserved + " of a node is reserved for Faultline");
             }
         }
-        peerPorts = withProbe(ports.peer());
+        peerPorts = ports.peer();
         for (int port : withProbe(ports.client())) {
             specs.add(new Spec("clients-" + port, nextListen(), port, address, null));
         }
@@ -87,9 +87,14 @@ final class ProxyPlan {
         return port == PROBE_PORT || port == API_PORT || (port >= LISTEN_FIRST && port <= LISTEN_LAST);
     }
 
-    /** The proxies that lead to one more peer. */
+    /** The proxies that lead to one more peer, which has the same ports as this node. */
     List<Spec> addPeer(String peer, String address) {
-        List<Spec> added = peerPorts.stream()
+        return addPeer(peer, address, peerPorts);
+    }
+
+    /** The proxies that lead to these ports of one more peer. */
+    List<Spec> addPeer(String peer, String address, List<Integer> ports) {
+        List<Spec> added = withProbe(ports).stream()
                 .map(port -> new Spec(peer + "-" + port, nextListen(), port, address, peer))
                 .toList();
         specs.addAll(added);

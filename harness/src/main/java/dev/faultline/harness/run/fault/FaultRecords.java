@@ -44,10 +44,10 @@ final class FaultRecords {
     }
 
     /** Adds a fault that is about to be injected, and saves the files. */
-    void begins(FaultWindow window, boolean startsGroup, List<String> nodes, int quorum) {
+    void begins(FaultWindow window, boolean startsGroup, Quorums quorums) {
         groupStart = startsGroup ? windows.size() : groupStart;
         windows.add(window);
-        segments.begins(window.planned.name(), window.fault, nodes, quorum, window.injectStart);
+        segments.begins(window.planned.name(), window.fault, quorums, window.injectStart);
         Firing firing = window.firing;
         long start = firing == null ? window.injectStart : firing.frozenAt().orElse(window.injectStart);
         window.index = executed.begins(window.fault, start, window.planned.hold());

@@ -4,7 +4,6 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.Majority;
 import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Planned;
@@ -90,7 +89,7 @@ final class Injector {
         String leader = leader();
         if (planned instanceof Planned random) {
             Optional<Planned> placed =
-                    new Placement(plan, nodes, leader, quorum.applyAsInt(nodes.size())).place(random, active.faults());
+                    new Placement(plan, nodes, leader, quorums()).place(random, active.faults());
             if (placed.isEmpty()) {
                 return planned.name() + " left out: the active faults leave no room for it";
             }
@@ -126,22 +125,20 @@ final class Injector {
     }
 
     private String begin(PlanEntry planned, Fault fault, @Nullable String leader, @Nullable Firing firing) {
-        List<String> nodes = field.cluster().names();
         Optional<String> conflict = active.conflict(fault);
         if (conflict.isPresent()) {
             throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());
         }
-        FaultWindow window = new FaultWindow(
-                planned,
-                fault,
-                leader == null ? List.of() : List.of(leader),
-                Majority.left(fault, nodes, quorum.applyAsInt(nodes.size())),
-                clock.now());
+        List<String> leaders = leader == null ? List.of() : List.of(leader);
+        Quorums quorums = quorums();
+        FaultWindow window =
+                new FaultWindow(planned, fault, leaders, quorums.ledBy(leaders).left(List.of(fault)), clock.now());
         window.firing = firing;
         window.untilHeal = planned.hold();
         boolean startsGroup = active.isBetweenGroups();
         OtherFaults others = active.add(window);
-        records.begins(window, startsGroup, nodes, quorum.applyAsInt(nodes.size()));
+        // While faults overlap, one may replace the leader that another found, so segments rely on none.
+        records.begins(window, startsGroup, quorums);
         try {
             Injection injection = field.among(others).inject(fault);
             window.injection = injection;
@@ -187,6 +184,11 @@ final class Injector {
         } else {
             watch.check("before " + planned.name(), active.expectedDown());
         }
+    }
+
+    private Quorums quorums() {
+        List<String> nodes = field.cluster().names();
+        return Quorums.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()));
     }
 
     private @Nullable String leader() {

@@ -3,7 +3,6 @@ package dev.faultline.harness.run.fault;
 import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
-import dev.faultline.harness.fault.Majority;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.disk.BreakDisk;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader null if none is known
  */
 record Placement(
-        FaultPlan plan, List<String> nodes, @Nullable String leader, int quorum) {
+        FaultPlan plan, List<String> nodes, @Nullable String leader, Quorums quorums) {
     private static final int DRAWS = 24;
 
     /** The first variant that also leaves room for the next fault of its group, else the first that fits; empty if none fits. */
@@ -84,7 +83,7 @@ record Placement(
     /** A power loss is proved by the writes that it loses, and a node outside a working majority may have none. */
     private boolean findsWrites(Fault fault, List<Fault> active) {
         return !(fault instanceof BreakDisk disk && disk.losesWrites())
-                || !Collections.disjoint(fault.targets(), Majority.left(active, nodes, quorum));
+                || !Collections.disjoint(fault.targets(), quorums.left(active));
     }
 
     private List<Fault> with(List<Fault> active, Planned variant) {

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
-import dev.faultline.harness.fault.Majority;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,14 +13,12 @@ import java.util.Map;
 final class SegmentLog {
     private final Map<String, Fault> active = new LinkedHashMap<>();
     private final Map<String, List<Segment>> byFault = new HashMap<>();
-    private List<String> nodes = List.of();
-    private int quorum;
+    private Quorums quorums = Quorums.of(Topology.NONE, List.of(), 1);
 
     /** @param at the time of the fault's first command */
-    synchronized void begins(String name, Fault fault, List<String> currentNodes, int currentQuorum, long at) {
+    synchronized void begins(String name, Fault fault, Quorums current, long at) {
         close(at);
-        nodes = currentNodes;
-        quorum = currentQuorum;
+        quorums = current;
         active.put(name, fault);
         open(at);
     }
@@ -49,7 +47,7 @@ final class SegmentLog {
     private void open(long at) {
         if (!active.isEmpty()) {
             Segment segment =
-                    new Segment(at, null, List.copyOf(active.keySet()), Majority.left(active.values(), nodes, quorum));
+                    new Segment(at, null, List.copyOf(active.keySet()), quorums.left(active.values()));
             active.keySet().forEach(name -> segments(name).add(segment));
         }
     }

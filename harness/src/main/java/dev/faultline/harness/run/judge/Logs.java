@@ -4,6 +4,8 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.system.NodeLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,11 +48,11 @@ public final class Logs {
     }
 
     /** The nodes of which a log is not there or holds nothing, in a sentence: silence of a log that nobody has is no good news. */
-    public static Optional<String> missing(RunFolder folder, List<String> nodes, List<String> logs) {
-        List<String> without = nodes.stream()
+    public static Optional<String> missing(RunFolder folder, TestRecord test, List<String> logs) {
+        List<String> without = test.nodes().stream()
                 .filter(node -> logs.stream()
                         .anyMatch(log -> folder.logs(node)
-                                        .resolve(Path.of(log).getFileName())
+                                        .resolve(NodeLogs.fileName(test.topology(), node, log))
                                         .toFile()
                                         .length()
                                 == 0))

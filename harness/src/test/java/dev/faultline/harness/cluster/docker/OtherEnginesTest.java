@@ -43,8 +43,7 @@ class OtherEnginesTest {
 
     private Containers containers(Optional<Access> forced, boolean disks) {
         DockerClient client = Engine.connect(List.of(engine.address()));
-        PublishedPorts ports = new PublishedPorts(ProxiedNetwork.published(Ports.client(2379)));
-        return new Containers(client, IMAGES, Owner.current(), "run", disks, node -> HostSettings.PLAIN, ports, forced);
+        return new Containers(client, IMAGES, Owner.current(), "run", disks, node -> HostSettings.PLAIN, forced);
     }
 
     @Test
@@ -248,7 +247,8 @@ class OtherEnginesTest {
 
         Containers containers = containers(Optional.of(Access.ADDRESSES), true);
 
-        assertThatThrownBy(() -> containers.start("n1", "10.213.0.11", KEY, KEY))
+        PublishedPorts ports = new PublishedPorts(ProxiedNetwork.published(Ports.client(2379)));
+        assertThatThrownBy(() -> containers.start("n1", "10.213.0.11", ports, KEY, KEY))
                 .isInstanceOf(ProviderException.class)
                 .hasMessageEndingWith("-n1 with /dev/fuse and SYS_ADMIN, which disk faults need: error gathering device"
                         + " information while adding custom device \"/dev/fuse\": no such file");

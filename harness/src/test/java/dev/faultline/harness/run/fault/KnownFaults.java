@@ -2,6 +2,7 @@ package dev.faultline.harness.run.fault;
 
 import static dev.faultline.harness.run.Recorded.nanos;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -54,7 +55,7 @@ public final class KnownFaults {
         SegmentLog log = new SegmentLog();
         Map<Long, Runnable> events = new TreeMap<>();
         for (Entry entry : entries) {
-            events.put(entry.from, () -> log.begins(name(entry), entry, NODES, 2, nanos(entry.from)));
+            events.put(entry.from, () -> log.begins(name(entry), entry, Quorums.of(Topology.NONE, NODES, 2), nanos(entry.from)));
             events.put(entry.to, () -> log.ends(name(entry), nanos(entry.to)));
         }
         events.values().forEach(Runnable::run);

@@ -4,6 +4,7 @@ import static dev.faultline.harness.generator.Generators.onFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
@@ -51,7 +52,7 @@ class OverlappingPlansTest {
                 continue;
             }
             List<Fault> others = List.copyOf(active.values());
-            new Placement(plan, NODES, "n2", 3)
+            new Placement(plan, NODES, "n2", Quorums.of(Topology.NONE, NODES, 3))
                     .place((Planned) step.entry(), others)
                     .ifPresent(planned -> {
                         Fault fault = planned.resolve(NODES, "n2");
@@ -114,7 +115,7 @@ class OverlappingPlansTest {
     @Test
     void a_power_failure_is_not_drawn_where_the_active_faults_leave_no_writes() {
         Planned loss = new Planned(1, Faults.named("disk").inShape("lose"), "lose", Target.ONE, GAP, new Seed(1));
-        Placement placement = new Placement(FaultPlan.none(), NODES, null, 3);
+        Placement placement = new Placement(FaultPlan.none(), NODES, null, Quorums.of(Topology.NONE, NODES, 3));
         assertThat(placement.place(loss, List.of(kill("n1", "n2")))).isPresent();
         assertThat(placement.place(loss, List.of(kill("n1", "n2", "n3")))).isEmpty();
     }

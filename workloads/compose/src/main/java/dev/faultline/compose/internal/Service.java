@@ -6,6 +6,7 @@ import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -54,6 +55,13 @@ public record Service(
 
     public String name() {
         return at.name();
+    }
+
+    /** The value of its label {@code faultline.zone}. */
+    public Optional<String> zone() {
+        return at.get("labels", Program::pairs)
+                .map(labels -> labels.get("faultline.zone"))
+                .filter(zone -> !zone.isEmpty());
     }
 
     /** @param owner the node whose container it is; empty beside the nodes */

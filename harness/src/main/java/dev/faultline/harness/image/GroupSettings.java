@@ -1,0 +1,32 @@
+package dev.faultline.harness.image;
+
+import dev.faultline.harness.cluster.HostSettings;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.docker.Guest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * What the nodes of a group have in common. In a system without groups, all nodes have these settings.
+ *
+ * @param services the services whose nodes are its members
+ * @param guest the image that runs on a node
+ * @param check whether it serves there; empty where the image or its first port says it
+ * @param data the folder that a failing disk is put under; empty where none may be
+ * @param hosts the host settings by node name; empty for the default
+ * @param calls the groups to which its members send requests
+ */
+record GroupSettings(
+        String name,
+        List<String> services,
+        Function<Node, Guest> guest,
+        Ports ports,
+        Optional<Check> check,
+        Optional<String> data,
+        Optional<LeaderFinder> leader,
+        Optional<Function<String, HostSettings>> hosts,
+        IntUnaryOperator quorum,
+        List<String> calls) {}
