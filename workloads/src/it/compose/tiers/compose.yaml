@@ -13,5 +13,7 @@ services:
 x-faultline:
   client: [python3, client.py, "{host}", "{port}"]
   workloads: [unique-ids]
-  port: 8000
-  peer-ports: [8000]
+  entry: lb
+  groups:
+    lb: {port: 8000, calls: [app]}
+    app: {port: 8000, quorum: 1}

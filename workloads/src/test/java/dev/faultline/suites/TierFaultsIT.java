@@ -48,6 +48,15 @@ class TierFaultsIT {
     }
 
     @Test
+    void the_balancer_follows_the_name_of_the_service() throws IOException, InterruptedException {
+        Harness run = run(STACK.resolve("names.json"), 26);
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(history()).as("an ID from the added replica").anyMatch(line -> line.contains("app-3/"));
+        assertThat(history()).as("a balancer without servers").anyMatch(line -> line.contains("status 503"));
+    }
+
+    @Test
     void a_fault_that_meets_no_request_is_not_proved() throws IOException, InterruptedException {
         Harness run = run(STACK.resolve("idle.json"), 6);
 

@@ -164,7 +164,7 @@ public final class Runner {
                 .withMembers(node -> test.system().topology(List.of(node)).member(node));
         Provider distant = test.latency() == null ? seeded : seeded.withLatency(test.latency());
         boolean mounts = DiskFault.in(test.plan()) || test.system() instanceof MountsFileSystems;
-        return TierFaults.equip(mounts ? distant.withFailingDisks() : distant, test.plan(), test.system());
+        return TierFaults.equip(mounts ? distant.withFailingDisks() : distant, test.plan(), test.system(), test.shape().nodes());
     }
 
     /** Elections do not fit into networks that are too slow for them, and whoever chose the network is to think of it. */

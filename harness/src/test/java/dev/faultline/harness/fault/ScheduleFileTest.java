@@ -448,17 +448,19 @@ class ScheduleFileTest {
     /** The published schema knows the same faults, shapes and fields as the code. */
     @Test
     void the_schema_is_that_of_the_code() throws IOException {
+        List<Form> forms =
+                Faults.available().stream().flatMap(kind -> kind.forms().stream()).toList();
         JsonNode schema = new ObjectMapper().readTree(ScheduleFile.class.getResourceAsStream("schedule.schema.json"));
         assertThat(schema.at("/properties/version/enum/1").asInt()).isEqualTo(ScheduleFile.VERSION);
         assertThat(schema.at("/properties/faults/items/oneOf").findValuesAsText("$ref"))
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(FORMS.stream().map(Form::name), Stream.of("Action"))
+                        Stream.concat(forms.stream().map(Form::name), Stream.of("Action"))
                                 .map(name -> "#/$defs/" + name)
                                 .toList());
         String actionName = schema.at("/$defs/Action/properties/kind/pattern").asText();
         assertThat("move-leader").matches(actionName);
         assertThat(FORMS).noneMatch(form -> form.kind().matches(actionName));
-        assertThat(FORMS).allSatisfy(form -> {
+        assertThat(forms).allSatisfy(form -> {
             JsonNode fault = schema.at("/$defs/" + form.name());
             assertThat(fault.at("/properties/kind/const").asText()).isEqualTo(form.kind());
             assertThat(texts(fault.at("/properties/shape/enum"))).isEqualTo(form.shapes());

@@ -8,6 +8,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.NumberedSpares;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A cluster of containers. None of them is stopped or restarted while it stands: the rules of its network would be gone. */
-final class DockerCluster implements Cluster, Guests {
+final class DockerCluster implements Cluster, Guests, NumberedSpares {
     private static final int SSH_PORT = 22;
     /** A node is up in a fraction of a second; on a machine under load it may take longer. */
     private static final Duration BOOT_PATIENCE = Duration.ofSeconds(30);
@@ -211,7 +212,17 @@ final class DockerCluster implements Cluster, Guests {
             return retired.get();
         }
         // A number is not given again when its node did not come about: the others may know that name already.
-        int number = ++numbersGiven;
+        return addNode(++numbersGiven);
+    }
+
+    @Override
+    public synchronized Node addNode(int number) {
+        for (Node spare : spares) {
+            if (spare.name().equals(nameOf(number))) {
+                nodes.add(spare);
+                return spare;
+            }
+        }
         try {
             Node node = start(number);
             network.join(node);

@@ -1,6 +1,7 @@
 package dev.faultline.harness.fault.internal.tier;
 
 import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.FaultKind;
@@ -20,19 +21,23 @@ import java.util.stream.IntStream;
 /** The kinds of fault between tiers, and what a run must prepare for them. They are injected only when they are named. */
 public final class TierFaults {
     /** The kinds, for no particular system. */
-    public static final List<FaultKind> KINDS = kinds(Topology.NONE);
+    public static final List<FaultKind> KINDS = kinds(Topology.NONE, List.of());
 
     private TierFaults() {}
 
     /** The kinds as they apply to the groups of this system. */
     public static List<FaultKind> of(SystemUnderTest system) {
-        return kinds(system.topology(IntStream.rangeClosed(1, system.nodes().preset())
-                .mapToObj(number -> "n" + number)
-                .toList()));
+        return kinds(system.topology(usualNodes(system)), ScaleKind.replicas(system));
     }
 
-    private static List<FaultKind> kinds(Topology topology) {
-        return List.of(new ReplyKind(topology), new HttpKind(topology));
+    static List<String> usualNodes(SystemUnderTest system) {
+        return IntStream.rangeClosed(1, system.nodes().preset())
+                .mapToObj(number -> "n" + number)
+                .toList();
+    }
+
+    private static List<FaultKind> kinds(Topology topology, List<String> replicas) {
+        return List.of(new ReplyKind(topology), new HttpKind(topology), new DnsKind(topology), new ScaleKind(topology, replicas));
     }
 
     /** The kinds between tiers that the plan uses. An action of the system may have the name of one. */
@@ -44,8 +49,20 @@ public final class TierFaults {
     }
 
     /** The provider with the programs that the plan needs. */
-    public static Provider equip(Provider provider, FaultPlan plan, SystemUnderTest system) {
-        return in(plan, system).isEmpty() ? provider : provider.withTierPrograms();
+    public static Provider equip(Provider provider, FaultPlan plan, SystemUnderTest system, int nodes) {
+        if (in(plan, system).isEmpty()) {
+            return provider;
+        }
+        return provider.withTierPrograms()
+                .withHosts(node -> Integer.parseInt(node.substring(1)) > nodes
+                        ? unnamed(system.hostSettings(node))
+                        : system.hostSettings(node));
+    }
+
+    /** The engine would keep an added replica in the service's name after its removal, so it does not learn that name. */
+    private static HostSettings unnamed(HostSettings host) {
+        return new HostSettings(
+                host.hostname(), List.of(), host.hosts(), host.dns(), host.dnsSearch(), host.dnsOptions(), host.sysctls());
     }
 
     /** Puts HTTP proxies on the links on which the plan may inject HTTP faults. The system must not run yet. */

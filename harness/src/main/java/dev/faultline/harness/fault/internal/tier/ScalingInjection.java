@@ -1,0 +1,134 @@
+package dev.faultline.harness.fault.internal.tier;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.NumberedSpares;
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * An active {@link Scaling}. The engine cannot change the names of a running container, so the nodes' resolvers answer
+ * for the service meanwhile. A replica enters DNS when it is ready, and leaves DNS before it is asked to shut down.
+ */
+final class ScalingInjection implements Injection {
+    private final Field field;
+    private final Scaling fault;
+    private final String service;
+    private final int port;
+    private final List<Node> replicas;
+    private final List<Node> callers;
+    private final Node changed;
+    private final Set<String> usual;
+    private final Set<String> current;
+    private final long from;
+    private boolean tookEffect;
+    private long to;
+
+    ScalingInjection(Field field, Scaling fault) {
+        Cluster cluster = field.cluster();
+        this.field = field;
+        this.fault = fault;
+        this.service = Resolver.namesOf(field.system(), fault.node()).get(0);
+        this.port = TierFaults.clientRoute(field, fault.node()).port();
+        this.replicas = Scaling.replicasOf(fault.node(), cluster.names(), field.system()).stream()
+                .map(cluster::node)
+                .toList();
+        this.callers = cluster.nodes();
+        this.usual = replicas.stream().map(Node::address).collect(Collectors.toSet());
+        this.current = new TreeSet<>(usual);
+        if (fault.out()) {
+            // A Compose system assigns its services to node numbers in rotation.
+            int number = Integer.parseInt(replicas.get(0).name().substring(1)) + callers.size();
+            this.changed = ((NumberedSpares) cluster).addNode(number);
+            field.system().start(changed, cluster, field.options(), true);
+            new Revival(field).awaitAnswers(List.of(changed.name()));
+            current.add(changed.address());
+        } else {
+            this.changed = cluster.node(fault.node());
+            current.remove(changed.address());
+        }
+        String answer = current.stream().collect(Collectors.joining("\", \"", "SpoofAction({\"", "\"}, {ttl=1})"));
+        String rules = Resolver.rule(service, answer) + Resolver.rule(service, "RCodeAction(DNSRCode.NOERROR)");
+        cluster.each(callers, node -> new Resolver(field, node).start(rules));
+        if (!fault.out()) {
+            shutDown(field, changed);
+        }
+        this.from = field.clock().nanos();
+    }
+
+    /** Shuts an added replica down and removes its node from the cluster. */
+    static void dismiss(Field field, Node spare) {
+        shutDown(field, spare);
+        field.cluster().retire(spare);
+    }
+
+    private static void shutDown(Field field, Node node) {
+        Revival revival = new Revival(field);
+        field.system().process(node).ifPresent(process -> revival.end(node, process));
+        if (!revival.gone(node)) {
+            field.system().process(node).ifPresent(process -> revival.signal(node, process, "-KILL"));
+            revival.gone(node);
+        }
+    }
+
+    /** Whether the other services resolve the name to these addresses, and the changed replica accepts connections or not. */
+    private boolean isState(Set<String> addresses, boolean serving) {
+        List<Node> others = callers.stream().filter(node -> !replicas.contains(node)).toList();
+        String connect = "exec 3<>/dev/tcp/" + changed.address() + "/" + port;
+        return changed.shell().exec("bash", "-c", connect).ok() == serving
+                && field.system().process(changed).isPresent() == serving
+                && field.cluster().map(others, node -> new Resolver(field, node).lookUp(service)).stream()
+                        .allMatch(lookup -> lookup.addresses().equals(addresses));
+    }
+
+    @Override
+    public void observe() {
+        tookEffect = isState(current, fault.out());
+        to = field.clock().nanos();
+    }
+
+    @Override
+    public void heal() {
+        if (!fault.out()) {
+            new Revival(field).startWhereNoneRuns(List.of(changed));
+        }
+        field.cluster().each(callers, node -> new Resolver(field, node).stop());
+        if (fault.out()) {
+            dismiss(field, changed);
+        }
+    }
+
+    @Override
+    public Evidence evidence() {
+        boolean undone = Await.until(
+                field.clock(), Duration.ofSeconds(5), Duration.ofMillis(200), () -> isState(usual, !fault.out()));
+        return new Evidence(
+                tookEffect && undone,
+                from,
+                to,
+                "lookups of the service's name on the other nodes, and the replica's process and port",
+                "during the fault " + state(tookEffect, current, fault.out()) + "; after the heal "
+                        + state(undone, usual, !fault.out()),
+                Map.of("replica", changed.name(), "port", port, "tookEffect", tookEffect, "undone", undone));
+    }
+
+    private String state(boolean seen, Set<String> addresses, boolean serving) {
+        return "%s\"%s\" resolved to %d of its replicas and %s %s port %d"
+                .formatted(
+                        seen ? "" : "it was NOT the case that ",
+                        service,
+                        addresses.size(),
+                        changed,
+                        serving ? "accepted connections on" : "had no process and refused connections on",
+                        port);
+    }
+}
