@@ -290,7 +290,7 @@ public final class Judge {
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));
         Logs.missing(folder, test, system.logs()).ifPresent(causes::add);
         Verdict verdict =
-                causes.isEmpty() ? Verdict.valid() : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes));
+                causes.isEmpty() ? Verdict.valid() : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes, test.topology()));
         long proved = faults.faults().stream()
                 .filter(window -> window.proof() != null && window.proof().proved())
                 .count();

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
@@ -34,10 +35,13 @@ public final class Vacuity {
     }
 
     /** What to append to the sentence, once for all causes. */
-    static String advice(List<String> causes) {
-        return causes.stream().anyMatch(cause -> cause.startsWith(ProgressInFaults.NO_SUCCESS))
+    static String advice(List<String> causes, Topology topology) {
+        if (causes.stream().noneMatch(cause -> cause.startsWith(ProgressInFaults.NO_SUCCESS))) {
+            return "";
+        }
+        return topology.groups().isEmpty()
                 ? "; if the faults are meant to be too short for a failover, use --safety-only"
-                : "";
+                : "; if the system needs the nodes that were hit, say so in the groups' quorum and calls";
     }
 
     /**

@@ -2,9 +2,11 @@ package dev.faultline.harness.metrics.sampling;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.TellsRole;
 import java.util.HashMap;
 import java.util.List;
@@ -42,11 +44,18 @@ public final class Roles {
         return () -> {
             long at = now.getAsLong();
             String leader = system.leader(cluster).map(Node::name).orElse("");
-            for (String node : cluster.names()) {
+            for (String node : members(cluster.names(), system)) {
                 String other = leader.isEmpty() ? RoleChange.CANDIDATE : RoleChange.FOLLOWER;
                 seen(at, node, node.equals(leader) ? RoleChange.LEADER : other, null);
             }
         };
+    }
+
+    /** Only the members of the group with the leader have a role. */
+    private static List<String> members(List<String> nodes, HasLeader system) {
+        return system instanceof SystemUnderTest tested
+                ? tested.topology(nodes).leadingGroup().map(Topology.Group::nodes).orElse(nodes)
+                : nodes;
     }
 
     /** A node that falls silent has no term; a follower's new term alone is no change of role. */

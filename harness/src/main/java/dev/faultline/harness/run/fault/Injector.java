@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,8 +132,12 @@ final class Injector {
         }
         List<String> leaders = leader == null ? List.of() : List.of(leader);
         Quorums quorums = quorums();
+        List<Fault> all = Stream.concat(active.faults().stream(), Stream.of(fault)).toList();
+        // A recorded leader that does not work counts as deposed, but the loss of a balancer causes no election.
+        List<String> atStake =
+                leaders.stream().filter(node -> !quorums.isOnlyIdle(node, all)).toList();
         FaultWindow window =
-                new FaultWindow(planned, fault, leaders, quorums.ledBy(leaders).left(List.of(fault)), clock.now());
+                new FaultWindow(planned, fault, atStake, quorums.ledBy(leaders).left(List.of(fault)), clock.now());
         window.firing = firing;
         window.untilHeal = planned.hold();
         boolean startsGroup = active.isBetweenGroups();

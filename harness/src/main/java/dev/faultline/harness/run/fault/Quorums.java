@@ -69,6 +69,13 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
                 : nodes.stream().filter(working::contains).toList();
     }
 
+    /** Whether the node keeps a quorum of its own group, but cannot serve because of faults in other groups. */
+    boolean isOnlyIdle(String node, Collection<Fault> faults) {
+        return !left(faults).contains(node)
+                && groups.stream()
+                        .anyMatch(group -> Majority.left(faults, group.nodes(), group.quorum()).contains(node));
+    }
+
     private List<Group> calledBy(Group caller) {
         return groups.stream().filter(group -> caller.calls().contains(group.name())).toList();
     }

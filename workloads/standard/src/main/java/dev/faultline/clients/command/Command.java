@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -49,6 +50,8 @@ public final class Command implements TakesOperations {
         ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile());
         builder.environment().putAll(environment);
         builder.environment().put("FAULTLINE_NODE", node.name());
+        Optional.ofNullable(node.member())
+                .ifPresent(member -> builder.environment().put("FAULTLINE_SERVICE", member.service()));
         builder.environment().put("FAULTLINE_TIMEOUT_MILLIS", Long.toString(timeout.toMillis()));
         options.all()
                 .forEach((name, value) -> builder.environment()
