@@ -13,6 +13,7 @@ import java.util.Map;
  * @param dnsSearch its DNS search domains
  * @param dnsOptions its resolver options
  * @param sysctls its kernel settings, by name
+ * @param addressing its subnet and address
  */
 public record HostSettings(
         String hostname,
@@ -21,7 +22,8 @@ public record HostSettings(
         List<String> dns,
         List<String> dnsSearch,
         List<String> dnsOptions,
-        Map<String, String> sysctls) {
+        Map<String, String> sysctls,
+        Addressing addressing) {
     /** No special settings. */
     public static final HostSettings PLAIN =
             new HostSettings("", List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
@@ -33,5 +35,17 @@ public record HostSettings(
         dnsSearch = List.copyOf(dnsSearch);
         dnsOptions = List.copyOf(dnsOptions);
         sysctls = Map.copyOf(sysctls);
+    }
+
+    /** A host whose address the provider chooses. */
+    public HostSettings(
+            String hostname,
+            List<String> aliases,
+            List<String> hosts,
+            List<String> dns,
+            List<String> dnsSearch,
+            List<String> dnsOptions,
+            Map<String, String> sysctls) {
+        this(hostname, aliases, hosts, dns, dnsSearch, dnsOptions, sysctls, Addressing.ANY);
     }
 }

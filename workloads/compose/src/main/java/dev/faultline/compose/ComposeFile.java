@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.internal.Dependency;
 import dev.faultline.compose.internal.GivenFiles;
 import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.internal.SharedNetwork;
 import dev.faultline.compose.internal.Volumes;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
@@ -124,9 +125,10 @@ record ComposeFile(
                 .toList();
         Volumes volumes = new Volumes(top, taking);
         GivenFiles given = new GivenFiles(top);
+        SharedNetwork network = new SharedNetwork(top, taking);
         Map<String, Service> services = new LinkedHashMap<>();
         Set<String> there = taking.stream().map(Setting::name).collect(Collectors.toSet());
-        taking.forEach(service -> services.put(service.name(), Service.of(service, volumes, given, there)));
+        taking.forEach(service -> services.put(service.name(), Service.of(service, volumes, given, network, there)));
         if (services.isEmpty()) {
             throw all.wrong("defines no services");
         }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record Guess(Optional<Product> product, List<Service> nodes, Optional<Integer> port) {
     private static final Pattern DATA = Pattern.compile(".*(data|/lib/|/db|bitnami|storage).*");
     private static final Pattern NO_DATA = Pattern.compile(
-            ".*(/docker-entrypoint|conf|certs?|ssl|logs?|backup|init|scripts?|plugins|user_files|/tmp|/etc|\\.sock).*");
+            ".*(/docker-entrypoint|conf|certs?|ssl|logs?|backup|init|scripts?|plugins|user_files|/tmp|/etc(/|$)|\\.sock).*");
 
     static Guess of(List<Service> services) {
         List<Product> products = Product.onClassPath();
@@ -94,6 +94,9 @@ record Guess(Optional<Product> product, List<Service> nodes, Optional<Integer> p
         return nodes.stream()
                 .filter(node -> !node.ports().isEmpty()
                         && port.filter(node.ports()::contains).isEmpty())
+                // A node may publish only its console. It has moved only if its own settings name another port.
+                .filter(node -> product.isEmpty()
+                        || node.ports().stream().anyMatch(other -> areTold(List.of(node), other.toString())))
                 .toList();
     }
 

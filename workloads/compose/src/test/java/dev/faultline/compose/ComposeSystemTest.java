@@ -276,7 +276,7 @@ class ComposeSystemTest {
                 "network_mode: host            | 4: services.db.network_mode: is not supported: fault injection needs a separate network",
                 "pid: host                     | 4: services.db.pid: is not supported: fault injection needs separate namespaces",
                 "userns_mode: host             | 4: services.db.userns_mode: is not supported",
-                "links: [db]                   | 4: services.db.links: is not supported: services reach each other",
+                "links: [db]                   | 2: services.db: depends on itself",
                 "enviroment: {A: 1}            | 4: services.db.enviroment: no setting \"enviroment\". Did you mean"
                         + " environment?",
                 "ports: [http]                 | 4: services.db.ports[0]: must be a port such as",
@@ -291,7 +291,7 @@ class ComposeSystemTest {
                         + " begins with",
                 "command: \"a 'b\"             | 4: services.db.command: is missing a closing '",
                 "env_file: none.env            | 4: services.db.env_file: file not found: ",
-                "networks: {a: {ipv4_address: 10.0.0.2}} | 4: services.db.networks.a.ipv4_address: Faultline assigns the addresses of nodes: remove this setting, and use the name db",
+                "networks: {a: {ipv4_address: 10.0.0.2}} | 4: services.db.networks.a.ipv4_address: needs the subnet of its network",
             })
     void what_is_not_taken_is_told_by_name_and_line(String setting, String complaint) {
         assertThatThrownBy(() -> read("""

@@ -78,7 +78,14 @@ class DraftTest {
     @Test
     void a_port_that_only_people_use_is_not_the_one_of_clients() throws IOException {
         assertThat(section("services: {mq: {image: 'rabbitmq:4-management', ports: ['8080:15672']}}"))
-                .contains("port: 5672\n");
+                .contains("port: 5672\n")
+                .doesNotContain("change the port");
+    }
+
+    @Test
+    void a_directory_whose_name_begins_with_etc_can_hold_data() throws IOException {
+        assertThat(section("services: {etcd: {image: etcd, volumes: [/etcd-data, /etc/data]}}"))
+                .contains("data: /etcd-data\n");
     }
 
     @Test

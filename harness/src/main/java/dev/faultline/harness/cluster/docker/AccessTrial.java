@@ -44,7 +44,7 @@ final class AccessTrial {
      *
      * @throws ProviderException when none does
      */
-    Access on(String network, Subnet subnet) {
+    Access on(String network, String gateway) {
         PublishedPorts ports = new PublishedPorts(new TreeMap<>(Map.of(API_PORT, API_PORT)));
         String name = network + "-trial";
         String id = client.createContainerCmd(images.toxiproxy())
@@ -58,7 +58,7 @@ final class AccessTrial {
                 .getId();
         try {
             client.startContainerCmd(id).exec();
-            if (Access.isHere(subnet.gateway())) {
+            if (Access.isHere(gateway)) {
                 return Access.ADDRESSES;
             }
             requireAnswer(ports.to(client, id));

@@ -5,7 +5,6 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.api.model.Version;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
@@ -20,20 +19,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What one cluster has on the engine: a network, and for each node its container and its Toxiproxy. */
 final class Containers {
     private static final AtomicInteger CLUSTERS = new AtomicInteger();
-    private static final int SUBNETS_TRIED_MAX = 16;
 
     private final DockerClient client;
     private final Images images;
@@ -45,7 +40,7 @@ final class Containers {
     private final List<Resource> networks = new CopyOnWriteArrayList<>();
     private final List<Resource> volumes = new CopyOnWriteArrayList<>();
     private final List<String> dialled = new CopyOnWriteArrayList<>();
-    private final Subnet subnet;
+    private final Addresses addresses;
     private final Access access;
 
     /**
@@ -71,12 +66,20 @@ final class Containers {
         // The start time too: in containers, harnesses often have the same process id.
         String start = Long.toString(owner.start(), Character.MAX_RADIX);
         this.prefix = "faultline-%d-%s-%d".formatted(owner.pid(), start, CLUSTERS.incrementAndGet());
-        this.subnet = createNetwork();
+        BridgeNetwork network =
+                BridgeNetwork.create(client, prefix, labels, hosts.apply("n1").addressing());
+        networks.add(new Resource(network.id(), prefix));
+        this.addresses = network.addresses();
         this.access = forced.orElseGet(this::tried);
     }
 
-    Subnet subnet() {
-        return subnet;
+    String gateway() {
+        return addresses.gateway();
+    }
+
+    /** Assigns the address of a node. */
+    String address(String node, int number) {
+        return addresses.ofNode(number, hosts.apply(node).addressing());
     }
 
     Access access() {
@@ -85,9 +88,9 @@ final class Containers {
 
     private Access tried() {
         try {
-            return Access.isHere(subnet.gateway())
+            return Access.isHere(gateway())
                     ? Access.ADDRESSES
-                    : new AccessTrial(client, images, labels, Clock.system()).on(prefix, subnet);
+                    : new AccessTrial(client, images, labels, Clock.system()).on(prefix, gateway());
         } catch (DockerException e) {
             close();
             throw new ProviderException("the container engine cannot run a container: " + EngineWords.of(e), e);
@@ -95,51 +98,6 @@ final class Containers {
             close();
             throw e;
         }
-    }
-
-    /** Another run may take the same subnet at the same moment; the engine refuses the later one, which takes the next. */
-    private Subnet createNetwork() {
-        @Nullable DockerException refusal = null;
-        for (Subnet candidate : Subnet.free(used()).limit(SUBNETS_TRIED_MAX).toList()) {
-            try {
-                Network.Ipam.Config config = new Network.Ipam.Config()
-                        .withSubnet(candidate.toString())
-                        .withGateway(candidate.gateway());
-                String id = client.createNetworkCmd()
-                        .withName(prefix)
-                        .withDriver("bridge")
-                        .withIpam(new Network.Ipam().withConfig(config))
-                        .withLabels(labels)
-                        .exec()
-                        .getId();
-                networks.add(new Resource(id, prefix));
-                return candidate;
-            } catch (DockerException e) {
-                if (!isTaken(e)) {
-                    throw new ProviderException(
-                            "the container engine cannot create a network: " + EngineWords.of(e), e);
-                }
-                refusal = e;
-            }
-        }
-        throw new ProviderException("no private subnet is free on this machine", refusal);
-    }
-
-    /** Docker says that pools or networks overlap, Podman that a subnet is used already. */
-    private static boolean isTaken(DockerException refusal) {
-        String words = String.valueOf(refusal.getMessage()).toLowerCase(Locale.ROOT);
-        return Stream.of("overlap", "already used", "being used").anyMatch(words::contains);
-    }
-
-    private List<Subnet> used() {
-        Stream<Subnet> ofEngine = client.listNetworksCmd().exec().stream()
-                .map(Network::getIpam)
-                .filter(ipam -> ipam != null && ipam.getConfig() != null)
-                .flatMap(ipam -> ipam.getConfig().stream())
-                .map(Network.Ipam.Config::getSubnet)
-                .filter(text -> text != null && !text.contains(":"))
-                .map(Subnet::parse);
-        return Stream.concat(HostRoutes.subnets().stream(), ofEngine).toList();
     }
 
     ContainerResources resources(GuestContainers guests) {
@@ -229,7 +187,7 @@ final class Containers {
     }
 
     NeighbourContainers neighbours() {
-        return new NeighbourContainers(client, new GuestImages(client)::of, this::nameOf, this::make, prefix);
+        return new NeighbourContainers(client, new GuestImages(client)::of, this::nameOf, this::make, prefix, addresses);
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {
@@ -258,7 +216,7 @@ final class Containers {
         facts.put("docker.api", String.valueOf(engine.getApiVersion()));
         facts.put("kernel", String.valueOf(engine.getKernelVersion()));
         facts.put("architecture", String.valueOf(engine.getArch()));
-        facts.put("subnet", subnet.toString());
+        facts.put("subnet", addresses.subnet().toString());
         facts.put("nodes.reached.by", access.word());
         return facts;
     }

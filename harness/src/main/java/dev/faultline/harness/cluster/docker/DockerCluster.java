@@ -62,7 +62,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
         List<Integer> numbers = IntStream.rangeClosed(1, count).boxed().toList();
         this.numbersGiven = count;
         nodes.addAll(AllAtOnce.map(numbers, this::start));
-        this.network = ProxiedNetwork.install(nodes, containers.subnet().gateway(), ports, kernelClock);
+        this.network = ProxiedNetwork.install(nodes, containers.gateway(), ports, kernelClock);
         if (containers.access() == Access.PORTS) {
             kernelClock.compare(nodes.get(0));
         }
@@ -75,7 +75,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
 
     private Node start(int number) {
         String name = nameOf(number);
-        String address = containers.subnet().node(number);
+        String address = containers.address(name, number);
         SshKey host = SshKey.fresh("faultline-" + name);
         Optional<Topology.Member> member = members.apply(name);
         Ports own = member.map(Topology.Member::ports).orElse(ports);

@@ -31,6 +31,7 @@ final class NeighbourContainers {
     private final UnaryOperator<String> containerOf;
     private final BiFunction<String, CreateContainerCmd, String> maker;
     private final String network;
+    private final Addresses addresses;
     private final Map<String, Made> made = new ConcurrentHashMap<>();
 
     /** @param check what it is to be asked whether it is well, if its image says that */
@@ -49,12 +50,14 @@ final class NeighbourContainers {
             Function<String, InspectImageResponse> images,
             UnaryOperator<String> containerOf,
             BiFunction<String, CreateContainerCmd, String> maker,
-            String network) {
+            String network,
+            Addresses addresses) {
         this.client = client;
         this.images = images;
         this.containerOf = containerOf;
         this.maker = maker;
         this.network = network;
+        this.addresses = addresses;
     }
 
     void start(Neighbour neighbour, Cluster cluster) {
@@ -75,6 +78,7 @@ final class NeighbourContainers {
                 command, Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new));
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
         HostShape.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
+        addresses.ofNeighbour(neighbour.host().addressing()).ifPresent(command::withIpv4Address);
         String id = maker.apply(containerOf.apply(neighbour.name()), command);
         neighbour.fill(client, id);
         return new Made(id, check);

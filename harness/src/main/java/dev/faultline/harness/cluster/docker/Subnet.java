@@ -54,9 +54,9 @@ record Subnet(int base, int bits) {
                 .filter(candidate -> used.stream().noneMatch(candidate::overlaps));
     }
 
-    /** The engine's own address in it, from which connections of this host come. */
-    String gateway() {
-        return address(1);
+    /** The addresses that hosts can have, in ascending order. */
+    Stream<String> hosts() {
+        return IntStream.range(1, ~mask(bits)).mapToObj(this::address);
     }
 
     /** The address of the n-th node, counted from 1. */

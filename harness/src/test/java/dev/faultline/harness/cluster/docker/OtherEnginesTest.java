@@ -67,7 +67,7 @@ class OtherEnginesTest {
         AccessTrial trial =
                 new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
 
-        assertThatThrownBy(() -> trial.on("network", Subnet.parse("192.0.2.0/24")))
+        assertThatThrownBy(() -> trial.on("network", "192.0.2.1"))
                 .isInstanceOf(ProviderException.class)
                 .hasMessageStartingWith("neither the addresses of containers nor their published ports can be reached");
         assertThat(engine.requests).anyMatch(request -> request.startsWith("DELETE /containers/container"));
@@ -84,7 +84,7 @@ class OtherEnginesTest {
             forwarding.start();
             AccessTrial trial = new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), clock);
 
-            assertThat(trial.on("network", Subnet.parse("192.0.2.0/24"))).isEqualTo(Access.PORTS);
+            assertThat(trial.on("network", "192.0.2.1")).isEqualTo(Access.PORTS);
         }
     }
 

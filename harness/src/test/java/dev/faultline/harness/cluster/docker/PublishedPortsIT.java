@@ -64,7 +64,7 @@ class PublishedPortsIT {
         AccessTrial trial = new AccessTrial(
                 Engine.client(), Containerized.images(), Owner.current().labels("trial"), Clock.system());
 
-        assertThat(trial.on("bridge", Subnet.parse("192.0.2.0/24"))).isEqualTo(Access.PORTS);
+        assertThat(trial.on("bridge", "192.0.2.1")).isEqualTo(Access.PORTS);
         assertThat(Engine.client()
                         .listContainersCmd()
                         .withShowAll(true)

@@ -3,6 +3,7 @@ package dev.faultline.harness.cluster.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.harness.cluster.Addressing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class SubnetTest {
     @Test
     void addresses_are_fixed_by_number() {
         Subnet subnet = Subnet.parse("10.213.7.0/24");
-        assertThat(subnet.gateway()).isEqualTo("10.213.7.1");
+        assertThat(new Addresses(subnet, Addressing.ANY).gateway()).isEqualTo("10.213.7.1");
         assertThat(subnet.node(1)).isEqualTo("10.213.7.11");
         assertThat(subnet.node(244)).isEqualTo("10.213.7.254");
         assertThatIllegalArgumentException().isThrownBy(() -> subnet.node(245));

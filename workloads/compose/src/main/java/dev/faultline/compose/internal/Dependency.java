@@ -3,6 +3,7 @@ package dev.faultline.compose.internal;
 import dev.faultline.compose.yaml.Setting;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What another service has to be before one starts.
@@ -10,13 +11,19 @@ import java.util.Set;
  * @param condition {@code service_started}, {@code service_healthy} or {@code service_completed_successfully}
  */
 public record Dependency(Setting at, String service, String condition) {
-    static final List<String> KEYS = List.of("depends_on");
+    static final List<String> KEYS = List.of("depends_on", "links");
     static final String STARTED = "service_started";
     public static final String HEALTHY = "service_healthy";
     public static final String COMPLETED = "service_completed_successfully";
 
     /** @param there the services that take part: one that is not required may be missing */
     static List<Dependency> of(Setting service, Set<String> there) {
+        Stream<Dependency> links = service.get("links").map(Setting::items).orElse(List.of()).stream()
+                .map(link -> new Dependency(link, link.text().replaceFirst(":.*", ""), STARTED));
+        return Stream.concat(declared(service, there).stream(), links).toList();
+    }
+
+    private static List<Dependency> declared(Setting service, Set<String> there) {
         return service.get("depends_on")
                 .map(all -> all.hasEntries()
                         ? all.entries().stream()

@@ -24,14 +24,11 @@ public final class HostNames {
 
     private HostNames() {}
 
-    static HostSettings of(Setting service) {
+    static HostSettings of(Setting service, SharedNetwork shared) {
         List<String> aliases = new ArrayList<>();
         service.get("container_name", Setting::text).ifPresent(aliases::add);
-        service.get("networks")
-                .filter(Setting::hasEntries)
-                .ifPresent(networks -> networks.entries().stream()
-                        .filter(network -> !network.isEmpty())
-                        .forEach(network -> aliases.addAll(aliases(service, network))));
+        SharedNetwork.networks(service).forEach(network -> aliases.addAll(aliases(network)));
+        aliases.addAll(shared.aliases(service));
         String domain =
                 service.get("domainname", Setting::text).map(name -> "." + name).orElse("");
         return new HostSettings(
@@ -45,7 +42,8 @@ public final class HostNames {
                         .toList(),
                 service.get("dns_search", Setting::texts).orElse(List.of()),
                 service.get("dns_opt", Setting::texts).orElse(List.of()),
-                sysctls(service, true));
+                sysctls(service, true),
+                shared.addressing(service));
     }
 
     /**
@@ -63,7 +61,8 @@ public final class HostNames {
                 host.dns(),
                 host.dnsSearch(),
                 host.dnsOptions(),
-                host.sysctls());
+                host.sysctls(),
+                host.addressing());
     }
 
     /** Settings of the kernel that are the container's own, wherever its network is. */
@@ -76,14 +75,13 @@ public final class HostNames {
         };
     }
 
-    private static List<String> aliases(Setting service, Setting network) {
+    private static List<String> aliases(Setting network) {
         for (Setting setting : network.entries()) {
-            if (setting.name().endsWith("_address") || setting.name().equals("link_local_ips")) {
-                throw setting.wrong("Faultline assigns the addresses of nodes: remove this setting, and use the name "
-                        + service.name() + " instead of the address");
+            if (List.of("ipv6_address", "mac_address", "link_local_ips").contains(setting.name())) {
+                throw setting.wrong("is not supported: only ipv4_address can be fixed, so remove this setting");
             }
         }
-        network.allow(List.of("aliases", "priority", "gw_priority"));
+        network.allow(List.of("aliases", "ipv4_address", "priority", "gw_priority"));
         return network.get("aliases", Setting::texts).orElse(List.of());
     }
 

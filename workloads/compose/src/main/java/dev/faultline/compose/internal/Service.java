@@ -33,7 +33,7 @@ public record Service(
      * @param there the names of all services that take part
      * @throws IllegalArgumentException in one line that names file, line and setting
      */
-    public static Service of(Setting service, Volumes volumes, GivenFiles given, Set<String> there) {
+    public static Service of(Setting service, Volumes volumes, GivenFiles given, SharedNetwork network, Set<String> there) {
         ServiceKeys.check(service);
         Mounts mounts = Mounts.of(service, volumes, given);
         return new Service(
@@ -43,7 +43,7 @@ public record Service(
                 ServicePorts.of(service),
                 Dependency.of(service, there),
                 mounts,
-                HostNames.of(service),
+                HostNames.of(service, network),
                 Trait.all(List.of(
                         Program.of(service),
                         Environment.of(service),

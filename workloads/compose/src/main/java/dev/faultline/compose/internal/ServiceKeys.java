@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 final class ServiceKeys {
     private static final String NETWORK = "fault injection needs a separate network and address for each node";
     private static final String PROCESSES = "fault injection needs separate namespaces and cgroups for each node";
-    private static final String NAMES = "services reach each other by name, so remove it";
     private static final String HOOKS = "use x-faultline.once for setup steps";
     static final String STRANGE = "remove it if the system can run without it";
 
@@ -23,7 +22,6 @@ final class ServiceKeys {
             Map.entry("cgroup", PROCESSES),
             Map.entry("cgroup_parent", PROCESSES),
             Map.entry("ipc", PROCESSES),
-            Map.entry("links", NAMES),
             Map.entry("external_links", "a run can reach only its own services"),
             Map.entry("volumes_from", "list the other service's volumes under volumes instead"),
             Map.entry("pre_start", HOOKS),
@@ -80,7 +78,8 @@ final class ServiceKeys {
         for (Setting setting : service.entries()) {
             String reason = REFUSED.get(setting.name());
             if (reason != null) {
-                throw setting.wrong("is not supported: " + reason);
+                throw setting.wrong("is not supported: " + reason + "; if " + service.name()
+                        + " is a tool that the test does not need, leave it out by adding profiles: [tools] to it");
             }
         }
         service.allow(ALL);
