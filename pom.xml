@@ -75,6 +75,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <h2.version>2.4.240</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <jackson.version>2.21.4</jackson.version>
     <jedis.version>7.2.0</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -286,6 +287,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -90,7 +90,7 @@ class ClientKindsTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of(null, "is missing (allowed: etcd://{host}:{port}, "),
-                Arguments.of(7, "must be a string or a list, not 7 (allowed: "),
+                Arguments.of(7, "must be a string, a list or a mapping, not 7 (allowed: "),
                 Arguments.of("./client {host}", "\"./client {host}\" is not a known kind of client (allowed: "),
                 Arguments.of("redis://localhost:1", "\"redis://localhost:1\" is the same address for every node"),
                 Arguments.of(

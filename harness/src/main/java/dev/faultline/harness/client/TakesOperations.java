@@ -16,6 +16,24 @@ public interface TakesOperations {
         return true;
     }
 
+    /** Whether its clients support an operation that a workload can do without, such as {@code cas}. By default they do. */
+    default boolean knows(String workload, String function) {
+        return true;
+    }
+
+    /**
+     * Checks before anything starts that its clients can run this workload with these options.
+     *
+     * @throws IllegalArgumentException with a one-line message that begins with an option's name
+     */
+    default void requireSupported(String workload, Options options) {}
+
+    /** Like {@link #client(Node, Options, Duration, Path)}, for clients that need the name of the workload. */
+    default ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log)
+            throws Exception {
+        return client(node, options, timeout, log);
+    }
+
     /**
      * Opens one process's client for that node only. It sends each operation at most once and gives up after
      * {@code timeout}.

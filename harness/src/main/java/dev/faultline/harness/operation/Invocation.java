@@ -1,5 +1,7 @@
 package dev.faultline.harness.operation;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +16,11 @@ public record Invocation(
         int thread,
         long process,
         String function,
-        @Nullable Object value) {}
+        @Nullable Object value) {
+
+    /** A UUID that no other invocation of the run has, for use as an idempotency key. */
+    public String id() {
+        return UUID.nameUUIDFromBytes((process + "@" + nanos).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+}

@@ -22,7 +22,7 @@ public record Secret(String name, String value, boolean anywhere) {
 
     private static final Pattern NAME = Pattern.compile(
             "(?i)password|secret|token|key|passwd|passphrase|requirepass|masterauth|(?:^|[_.-])pass$|[_.-]pwd$"
-                    + "|(?:cli|sst|neo4j)[_-]auth$|erlang_cookie");
+                    + "|(?:cli|sst|neo4j)[_-]auth$|erlang_cookie|^(?:x-auth|(?:x-|proxy-)?authorization|cookie)$");
     private static final Pattern WHOLE_URL = Pattern.compile("(?:[\\w.-]+=)?[\\w:+.-]+://.*");
 
     /** A port and a path are no password, although a path may contain an at sign. */

@@ -117,6 +117,9 @@ record Scalar(List<String> path, Setting setting, String written, String before)
         if (pair && parts.length == 2 && parts[0].matches("[\\w.-]+") && Secret.isName(parts[0])) {
             found.add(new Secret.Found(Secret.of(parts[0].replaceFirst("^-+", ""), parts[1]), parts[0].length() + 1));
         }
+        // A placeholder of the HTTP client, as in "Idempotency-Key: {id}", is not a secret.
+        found.removeIf(one -> path.get(0).equals(ComposeFile.SECTION)
+                && one.secret().value().matches("\\{[a-z]+}"));
         return found;
     }
 }

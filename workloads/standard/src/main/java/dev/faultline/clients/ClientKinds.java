@@ -1,6 +1,7 @@
 package dev.faultline.clients;
 
 import dev.faultline.clients.command.Command;
+import dev.faultline.clients.internal.http.HttpClients;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.plugin.internal.Plugins;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the {@code client} setting, which is either the URL of a {@link ClientScheme} or a command. */
+/** Parses the {@code client} setting, which is the URL of a {@link ClientScheme}, a command, or an HTTP declaration. */
 public final class ClientKinds {
     private static final String COMMAND =
             "a command as a list of strings such as [\"./my-client\", \"{host}\", \"{port}\"]";
@@ -31,7 +32,7 @@ public final class ClientKinds {
     /**
      * Returns the clients that the setting describes.
      *
-     * @param setting a string, or a list of strings
+     * @param setting a string, a list of strings, or a map that declares HTTP requests
      * @param ports the system's ports; the first client port is used if the setting names none
      * @param folder the directory in which a command runs, and against which its path is resolved
      * @throws IllegalArgumentException with a one-line message that names {@code client} and the allowed forms
@@ -58,14 +59,20 @@ public final class ClientKinds {
     public static ClientKind of(
             @Nullable Object setting, Ports ports, Path folder, Login login, Map<String, String> environment) {
         if (!login.equals(Login.NONE)
-                && !(setting instanceof String url && scheme(url).takesLogin())) {
+                && !(setting instanceof String url && !isProbe(url) && scheme(url).takesLogin())) {
             throw loginNotAllowed();
         }
         if (setting instanceof List<?> words) {
             return command(words, ports, folder, environment);
         }
+        if (setting instanceof Map<?, ?> declaration) {
+            return http(declaration, ports);
+        }
+        if (setting instanceof String url && isProbe(url)) {
+            return http(HttpClients.probing(url), ports);
+        }
         if (!(setting instanceof String text)) {
-            throw wrong(setting == null ? "is missing" : "must be a string or a list, not " + setting);
+            throw wrong(setting == null ? "is missing" : "must be a string, a list or a mapping, not " + setting);
         }
         ClientScheme scheme = scheme(text);
         Address address = new Address(text, ports.client());
@@ -78,6 +85,23 @@ public final class ClientKinds {
             throw new IllegalArgumentException(
                     "client: the driver for " + scheme.name() + " URLs is not on the class path: " + e, e);
         }
+    }
+
+    /** A user's own scheme for HTTP URLs takes precedence. */
+    private static boolean isProbe(String url) {
+        return HttpClients.isUrl(url) && !schemes().containsKey(url.replaceFirst("(?s):.*", ""));
+    }
+
+    private static ClientKind http(Map<?, ?> declaration, Ports ports) {
+        HttpClients clients = new HttpClients(declaration, server -> {
+            Address address = new Address(server, ports.client());
+            if (!address.namesTheNode()) {
+                throw new IllegalArgumentException(
+                        "client: \"" + server + "\" is the same address for every node; it must contain {host}");
+            }
+            return address::of;
+        });
+        return new ClientKind(Set.of(TakesOperations.class), clients, List.of(HttpClients.RESEND));
     }
 
     private static Map<String, ClientScheme> schemes() {

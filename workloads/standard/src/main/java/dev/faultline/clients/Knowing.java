@@ -13,7 +13,23 @@ record Knowing(TakesOperations clients, Set<String> workloads) implements TakesO
 
     @Override
     public boolean knows(String workload) {
-        return workloads.contains(workload);
+        return workloads.contains(workload) && clients.knows(workload);
+    }
+
+    @Override
+    public boolean knows(String workload, String function) {
+        return clients.knows(workload, function);
+    }
+
+    @Override
+    public void requireSupported(String workload, Options options) {
+        clients.requireSupported(workload, options);
+    }
+
+    @Override
+    public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log)
+            throws Exception {
+        return clients.client(workload, node, options, timeout, log);
     }
 
     @Override

@@ -45,6 +45,6 @@ record HandedOver(Workload<?> workload, TakesOperations system, Options options,
 
     @Override
     public ClientProcess open(Node node, int thread, Duration timeout) throws Exception {
-        return system.client(node, options, timeout, folder.clientLog(thread));
+        return system.client(workload.name(), node, options, timeout, folder.clientLog(thread));
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.words;
 
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.objective.Objective;
@@ -78,6 +79,9 @@ public final class Allowed {
         try {
             system.requireConsistent(resolved);
             workload.requireConsistent(resolved);
+            if (!workload.runsOn(system) && system instanceof TakesOperations clients) {
+                clients.requireSupported(workload.name(), resolved);
+            }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--option " + e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Replicas;
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.cluster.Node;
@@ -83,14 +84,14 @@ public final class Register implements Workload<Registers> {
     /** Offers compare-and-set and deletion only if the system supports them. */
     @Override
     public List<Option> options(SystemUnderTest system) {
-        if (!(system instanceof Registers.Offered offered)) {
-            return options();
-        }
         List<Option> options = new ArrayList<>(options());
-        if (!offered.comparesAndSets()) {
+        boolean hasCas = system instanceof Registers.Offered offered
+                ? offered.comparesAndSets()
+                : !(system instanceof TakesOperations clients) || clients.knows(name(), CAS);
+        if (!hasCas) {
             options.set(1, Option.oneOf(CAS, WITH_CAS, "no"));
         }
-        if (offered.deletes()) {
+        if (system instanceof Registers.Offered offered && offered.deletes()) {
             options.add(WITH_DELETES);
         }
         return options;

@@ -1,0 +1,53 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A test of a reply: {@code 404}, {@code 5xx}, {@code 409 /error=no funds}, {@code $=false} or {@code no /item}. A
+ * condition without a status applies to successful replies (2xx).
+ *
+ * @param status three digits, or one digit for a class of statuses
+ * @param value what the body must have at {@code place}; if empty, the body must have nothing there
+ */
+record Condition(String status, Optional<Selector> place, Optional<String> value) {
+    private static final Pattern FORM =
+            Pattern.compile("(?s)(?:([2-5])(\\d\\d|xx)(?:\\s+|$))?(?:no\\s+([/$]\\S*)|([/$][^=]*?)\\s*=\\s*(.*))?");
+
+    /** @throws IllegalArgumentException if the text is not a condition */
+    static Condition of(String text) {
+        Matcher form = FORM.matcher(text.strip());
+        if (text.isBlank() || !form.matches()) {
+            throw new IllegalArgumentException("\"" + text + "\" must be a status (404, 5xx), a test of the body"
+                    + " (/state=done, no /item), or a status followed by such a test");
+        }
+        return new Condition(
+                form.group(1) == null ? "2" : form.group(1) + form.group(2).replace("xx", ""),
+                Optional.ofNullable(form.group(3) == null ? form.group(4) : form.group(3))
+                        .map(Selector::of),
+                Optional.ofNullable(form.group(5)));
+    }
+
+    boolean holds(Reply reply) {
+        if (!Integer.toString(reply.status()).startsWith(status)) {
+            return false;
+        }
+        if (place.isEmpty()) {
+            return true;
+        }
+        Optional<JsonNode> found = place.get().find(reply.content());
+        // An error page or a truncated body lacks every field, so only a JSON document can show that one is missing.
+        return value.isEmpty()
+                ? found.isEmpty() && reply.content().isContainerNode()
+                : reply.isComplete()
+                        && found.map(node -> node.isTextual() ? node.asText() : node.toString())
+                                .equals(value);
+    }
+
+    /** A test of the body is more specific than an exact status, which is more specific than a class of statuses. */
+    int specificity() {
+        return (place.isPresent() ? 2 : 0) + (status.length() > 1 ? 1 : 0);
+    }
+}

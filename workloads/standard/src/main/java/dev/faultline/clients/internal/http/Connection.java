@@ -1,0 +1,213 @@
+package dev.faultline.clients.internal.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.time.Clock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.io.Closer;
+import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process's HTTP/1.1 connection to one server. It writes each request exactly once: Apache HttpCore only formats
+ * and parses messages on a socket that this class opens, so there is no layer that could retry, redirect or use a proxy.
+ */
+final class Connection implements AutoCloseable {
+    /**
+     * A server may close an idle connection at the moment when a request is on its way, and the outcome is then unknown
+     * through no fault of the server. Servers usually wait a second or more, so an older connection is not reused.
+     */
+    static final Duration IDLE_MAX = Duration.ofMillis(750);
+
+    private static final int BODY_BYTES_MAX = 64 << 20;
+    private static final Http1Config LIMITS = Http1Config.custom()
+            .setMaxLineLength(64 << 10)
+            .setMaxHeaderCount(1_000)
+            .build();
+
+    private final URI server;
+    private final Clock clock;
+    private final byte[] buffer = new byte[8 << 10];
+    private @Nullable Open open;
+    private long idleSince;
+
+    private record Open(SocketChannel channel, DefaultBHttpClientConnection http) {}
+
+    Connection(URI server, Clock clock) {
+        this.server = server;
+        this.clock = clock;
+    }
+
+    /**
+     * Sends the request and reads the whole reply.
+     *
+     * @param deadline on the clock, in nanoseconds
+     * @throws DefiniteFailure if no connection could be opened, so that nothing was sent
+     * @throws IOException if the request may have reached the server
+     */
+    Reply send(Request request, long deadline) throws DefiniteFailure, IOException {
+        DefaultBHttpClientConnection http = connected(deadline).http();
+        ClassicHttpRequest message = message(request);
+        boolean reusable = false;
+        try {
+            http.setSocketTimeout(Timeout.ofMilliseconds(millisUntil(deadline)));
+            http.sendRequestHeader(message);
+            http.sendRequestEntity(message);
+            http.flush();
+            ClassicHttpResponse response;
+            do {
+                response = http.receiveResponseHeader();
+            } while (response.getCode() < 200);
+            Reply reply = read(http, request, response, deadline);
+            reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(message, response, HttpCoreContext.create());
+            idleSince = clock.nanos();
+            return reply;
+        } catch (HttpException e) {
+            throw new IOException("the reply is not valid HTTP: " + Reply.excerpt(String.valueOf(e.getMessage())), e);
+        } finally {
+            if (!reusable) {
+                close();
+            }
+        }
+    }
+
+    private Open connected(long deadline) throws DefiniteFailure {
+        if (open != null && clock.nanos() - idleSince < IDLE_MAX.toNanos() && isQuiet(open.channel())) {
+            return open;
+        }
+        close();
+        SocketChannel channel = null;
+        try {
+            channel = SocketChannel.open();
+            open = new Open(channel, connect(channel.socket(), deadline));
+            return open;
+        } catch (IOException e) {
+            Closer.closeQuietly(channel);
+            String reason = e instanceof UnknownHostException ? "unknown host " + server.getHost() : e.getMessage();
+            throw new DefiniteFailure("not sent, no connection: " + (reason == null ? e : reason), e);
+        }
+    }
+
+    /** Whether the server has neither closed the idle connection nor sent anything on it, such as a 408. */
+    private static boolean isQuiet(SocketChannel channel) {
+        try {
+            channel.configureBlocking(false);
+            int read = channel.read(ByteBuffer.allocate(1));
+            channel.configureBlocking(true);
+            return read == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private DefaultBHttpClientConnection connect(Socket socket, long deadline) throws IOException {
+        boolean secure = server.getScheme().equals("https");
+        int port = server.getPort() >= 0 ? server.getPort() : secure ? 443 : 80;
+        socket.setTcpNoDelay(true);
+        socket.connect(new InetSocketAddress(server.getHost(), port), millisUntil(deadline));
+        DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
+        if (!secure) {
+            http.bind(socket);
+            return http;
+        }
+        SSLSocket tls = (SSLSocket)
+                ((SSLSocketFactory) SSLSocketFactory.getDefault()).createSocket(socket, server.getHost(), port, true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        tls.setSSLParameters(parameters);
+        tls.setSoTimeout(millisUntil(deadline));
+        tls.startHandshake();
+        http.bind(tls, socket);
+        return http;
+    }
+
+    private ClassicHttpRequest message(Request request) {
+        ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), null, null, request.target());
+        message.setHeader("Host", server.getRawAuthority());
+        message.setHeader("User-Agent", "faultline");
+        message.setHeader("Accept", "application/json, */*;q=0.5");
+        request.headers().forEach(message::setHeader);
+        byte[] body = request.body() == null ? new byte[0] : request.body().getBytes(UTF_8);
+        if (body.length > 0 || List.of("POST", "PUT", "PATCH").contains(request.method())) {
+            message.setHeader("Content-Length", body.length);
+            message.setEntity(new ByteArrayEntity(body, null));
+        }
+        return message;
+    }
+
+    private Reply read(DefaultBHttpClientConnection http, Request request, ClassicHttpResponse response, long deadline)
+            throws IOException, HttpException {
+        Map<String, List<String>> headers = new HashMap<>();
+        for (Header header : response.getHeaders()) {
+            headers.computeIfAbsent(header.getName().toLowerCase(Locale.ROOT), name -> new ArrayList<>())
+                    .add(header.getValue());
+        }
+        if (!MessageSupport.canResponseHaveBody(request.method(), response)) {
+            return new Reply(response.getCode(), headers, "", true);
+        }
+        http.receiveResponseEntity(response);
+        HttpEntity entity = response.getEntity();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        // This stream throws if the body is shorter than announced. Closing it would read on past the deadline.
+        InputStream in = entity.getContent();
+        for (int count = 0; count >= 0; count = in.read(buffer)) {
+            body.write(buffer, 0, count);
+            if (body.size() > BODY_BYTES_MAX) {
+                throw new IOException("the reply is larger than " + (BODY_BYTES_MAX >> 20) + " MiB");
+            }
+            http.setSocketTimeout(Timeout.ofMilliseconds(millisUntil(deadline)));
+        }
+        boolean delimited = entity.isChunked() || entity.getContentLength() >= 0;
+        return new Reply(response.getCode(), headers, body.toString(UTF_8), delimited);
+    }
+
+    private int millisUntil(long deadline) throws SocketTimeoutException {
+        long nanos = deadline - clock.nanos();
+        if (nanos <= 0) {
+            throw new SocketTimeoutException("timed out");
+        }
+        return (int) Math.min(Integer.MAX_VALUE, nanos / 1_000_000 + 1);
+    }
+
+    @Override
+    public void close() {
+        if (open != null) {
+            // The channel goes first, because closing a TLS socket may wait for the server.
+            Closer.closeQuietly(open.channel());
+            open.http().close(CloseMode.IMMEDIATE);
+            open = null;
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.faultline.clients.internal.http;
+
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.time.Clock;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The clients that an HTTP declaration describes. They support the workloads whose operations it declares. */
+public final class HttpClients implements TakesOperations {
+    /** The option that turns on retries. */
+    public static final Option RESEND = Option.oneOf(
+            "resend",
+            "yes: after an unknown outcome, a request that carries {id} is sent again until the operation times out",
+            "no",
+            "yes");
+
+    private static final Pattern URL = Pattern.compile("(https?://)(?:([^/?#]*)@)?([^/?#@]+)([^#]*)(?:#.*)?");
+
+    /** By section and function. */
+    private final Map<String, Map<String, Endpoint>> sections = new HashMap<>();
+
+    private final Function<Node, String> server;
+
+    /**
+     * Checks a declaration. Does not connect.
+     *
+     * @param servers turns the scheme, host and port of the URL, with their placeholders, into those of each node
+     * @throws IllegalArgumentException with a one-line message that names the setting
+     */
+    public HttpClients(Map<?, ?> setting, Function<String, Function<Node, String>> servers) {
+        Declared all = new Declared("", "", setting);
+        List<String> workloads =
+                Signature.ALL.stream().map(Signature::section).distinct().toList();
+        List<String> keys = new ArrayList<>(List.of("url", "headers", "ok", "failed"));
+        keys.addAll(workloads);
+        all.allow(keys);
+        Declared url = all.get("url").orElse(new Declared("url", "url", "http://{host}:{port}"));
+        Matcher parts = url.parse(HttpClients::parts);
+        if (parts.group(2) != null || parts.group(4).contains("?")) {
+            throw url.wrong("cannot have a login or a query; use the header Authorization, or each request's path");
+        }
+        server = servers.apply(parts.group(1) + parts.group(3));
+        String prefix = Template.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
+        for (String workload : workloads) {
+            all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, all, prefix)));
+        }
+        if (sections.isEmpty()) {
+            throw all.wrong("declares no operation; add at least one of " + String.join(", ", workloads));
+        }
+    }
+
+    /** Whether the text is an HTTP or HTTPS URL, well-formed or not. */
+    public static boolean isUrl(String text) {
+        return text.startsWith("http://") || text.startsWith("https://");
+    }
+
+    /** The declaration that a plain URL stands for: a probe that gets this URL. */
+    public static Map<String, ?> probing(String url) {
+        Matcher parts = new Declared("", "", url).parse(HttpClients::parts);
+        String target = Template.legalInUrl(parts.group(4));
+        Map<String, String> headers = new HashMap<>();
+        if (parts.group(2) != null) {
+            String login = URI.create("//" + Template.legalInUrl(parts.group(2)).replace("@", "%40") + "@host")
+                    .getUserInfo();
+            byte[] bytes = (login.contains(":") ? login : login + ":").getBytes(StandardCharsets.UTF_8);
+            headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
+        }
+        return Map.of(
+                "url",
+                parts.group(1) + parts.group(3),
+                "headers",
+                headers,
+                Signature.PROBE,
+                "GET " + (target.startsWith("/") ? "" : "/") + target);
+    }
+
+    private static Matcher parts(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches() || !isServer(parts.group(3).replace("{host}", "n1").replace("{port}", "1"))) {
+            throw new IllegalArgumentException(
+                    "\"" + url + "\" must be a URL such as http://{host}:{port}/api or https://example.com/health");
+        }
+        return parts;
+    }
+
+    private static boolean isServer(String authority) {
+        try {
+            URI server = new URI("http://" + authority);
+            return server.getHost() != null && server.getPort() != 0 && server.getPort() <= 65_535;
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, Endpoint> endpoints(Declared section, Declared all, String prefix) {
+        List<Signature> signatures = Signature.ALL.stream()
+                .filter(signature -> signature.section().equals(section.name()))
+                .toList();
+        // The section of a workload with a single operation is that operation.
+        if (signatures.size() == 1) {
+            return Map.of(signatures.get(0).function(), Endpoint.of(signatures.get(0), section, all, prefix));
+        }
+        section.allow(signatures.stream().map(Signature::function).toList());
+        Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+        for (Signature signature : signatures) {
+            String function = signature.function();
+            if (!function.equals("cas") || section.get(function).isPresent()) {
+                endpoints.put(function, Endpoint.of(signature, section.need(function), all, prefix));
+            }
+        }
+        return endpoints;
+    }
+
+    private Map<String, Endpoint> endpoints(String workload) {
+        return sections.getOrDefault(Signature.sectionOf(workload), Map.of());
+    }
+
+    @Override
+    public boolean knows(String workload) {
+        return !endpoints(workload).isEmpty();
+    }
+
+    @Override
+    public boolean knows(String workload, String function) {
+        return endpoints(workload).containsKey(function);
+    }
+
+    @Override
+    public void requireSupported(String workload, Options options) {
+        if (resends(options)
+                && endpoints(workload).values().stream()
+                        .noneMatch(endpoint -> endpoint.signature().changesData() && endpoint.hasIdempotencyKey())) {
+            throw new IllegalArgumentException("resend: no request that changes data in " + workload + " uses {id};"
+                    + " add it, as in headers: {Idempotency-Key: \"{id}\"}, or set resend=no");
+        }
+        if (Objects.equals(options.all().get("queue-is"), "at-least-once")) {
+            throw new IllegalArgumentException("queue-is: must be fifo, because a declared HTTP client does not"
+                    + " acknowledge messages; for at-least-once, write a client program");
+        }
+    }
+
+    private static boolean resends(Options options) {
+        return "yes".equals(options.all().get(RESEND.name()));
+    }
+
+    @Override
+    public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log) {
+        Clock clock = Clock.system();
+        Sender sender = new Sender(new Connection(URI.create(server.apply(node)), clock), clock);
+        return new HttpProcess(endpoints(workload), sender, timeout, resends(options));
+    }
+
+    /** Without a workload, the client can only probe: {@code read} means something else in each of the others. */
+    @Override
+    public ClientProcess client(Node node, Options options, Duration timeout, Path log) {
+        return client(Signature.PROBE, node, options, timeout, log);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.faultline.harness.secret.Secrets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP response that has been read to its end. */
+final class Reply {
+    private static final int EXCERPT_MAX = 120;
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private final int status;
+    private final Map<String, List<String>> headers;
+    private final String text;
+    private final boolean delimited;
+    private @Nullable JsonNode content;
+
+    /**
+     * @param headers by their names in lower case
+     * @param delimited whether the server marked the end of the body other than by closing the connection
+     */
+    Reply(int status, Map<String, List<String>> headers, String text, boolean delimited) {
+        this.status = status;
+        this.headers = headers;
+        this.text = text;
+        this.delimited = delimited;
+    }
+
+    int status() {
+        return status;
+    }
+
+    List<String> header(String lowerCaseName) {
+        return headers.getOrDefault(lowerCaseName, List.of());
+    }
+
+    /** The body as JSON. A body that is not JSON becomes one string, without the white space around it. */
+    JsonNode content() {
+        if (content == null) {
+            content = parsed(text).orElseGet(() -> new TextNode(text.strip()));
+        }
+        return content;
+    }
+
+    boolean isPlainText() {
+        return header("content-type").stream().anyMatch(type -> type.startsWith("text/plain"));
+    }
+
+    /** Whether the body cannot have been cut short. A JSON object or array marks its own end. */
+    boolean isComplete() {
+        return delimited || content().isContainerNode();
+    }
+
+    /** The status and the beginning of the body, for error messages. */
+    @Override
+    public String toString() {
+        return ("HTTP " + status + " " + excerpt(text)).strip();
+    }
+
+    /** Secrets are masked first, because a part of a secret would no longer be recognized. */
+    static String excerpt(Object value) {
+        String line = Secrets.mask(value.toString()).strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+        return line.length() <= EXCERPT_MAX ? line : line.substring(0, EXCERPT_MAX) + "...";
+    }
+
+    static Optional<JsonNode> parsed(String text) {
+        try {
+            return Optional.of(JSON.readTree(text)).filter(node -> !node.isMissingNode());
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    static String json(Object value) {
+        return value instanceof Long ? value.toString() : JSON.valueToTree(value).toString();
+    }
+}

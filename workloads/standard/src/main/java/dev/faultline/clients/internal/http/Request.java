@@ -1,0 +1,20 @@
+package dev.faultline.clients.internal.http;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP request that is ready to be sent.
+ *
+ * @param target the path and the query
+ */
+record Request(
+        String method,
+        String target,
+        Map<String, String> headers,
+        @Nullable String body) {
+
+    Request to(String otherTarget) {
+        return new Request(method, otherTarget, headers, body);
+    }
+}

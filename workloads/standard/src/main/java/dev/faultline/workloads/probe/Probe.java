@@ -1,0 +1,67 @@
+package dev.faultline.workloads.probe;
+
+import static dev.faultline.harness.generator.Generators.repeat;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.client.Service;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.util.Set;
+
+/** Clients repeat one harmless request. The run measures availability and latency, and checks no data. */
+public final class Probe implements Workload<Service> {
+    private static final String PROBE = "probe";
+
+    @Override
+    public Generator operations(Shape shape, Options options) {
+        return repeat(Operation.of(PROBE));
+    }
+
+    @Override
+    public Set<String> functions() {
+        return Set.of(PROBE);
+    }
+
+    @Override
+    public Set<String> reads() {
+        return Set.of(PROBE);
+    }
+
+    @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    /** It checks no guarantee, so a hunt has nothing to find with it. */
+    @Override
+    public boolean isGuaranteedBy(SystemUnderTest system, Options options) {
+        return false;
+    }
+
+    @Override
+    public Checker checker(Options options) {
+        return new AnySuccess();
+    }
+
+    private record AnySuccess() implements Checker {
+        @Override
+        public String name() {
+            return PROBE;
+        }
+
+        @Override
+        public String claim() {
+            return "no data was checked (probe measures only availability and latency)";
+        }
+
+        @Override
+        public Verdict check(History history) {
+            return history.ok(PROBE).isEmpty() ? Verdict.unknown("no probe succeeded") : Verdict.valid();
+        }
+    }
+}
