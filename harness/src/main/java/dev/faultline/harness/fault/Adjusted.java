@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -8,8 +9,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** A kind that is drawn otherwise than by itself: in some of its shapes only, or to hold for another time. */
-record Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold) implements FaultKind {
+/** A kind that is drawn otherwise than by itself: in some of its shapes only, to hold for another time, or at named targets. */
+record Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold, List<Aim> aims) implements FaultKind {
+    Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold) {
+        this(whole, shapes, hold, whole.aims());
+    }
+
+    @Override
+    public Optional<String> obstacleIn(Topology.Group group) {
+        return whole.obstacleIn(group);
+    }
+
+    @Override
+    public boolean knowsGroups() {
+        return whole.knowsGroups();
+    }
+
+    @Override
+    public boolean actsOnLinks() {
+        return whole.actsOnLinks();
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        return whole.draw(shape, site, dice);
+    }
     @Override
     public String name() {
         return whole.name();

@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A fault of a schedule that names nodes by their roles. Its entry is read again when the fault starts and the roles are known.
@@ -39,7 +41,8 @@ record AimedFault(Form form, Fields entry, SortedSet<String> roles, Fault exampl
         for (String leader : nodes) {
             for (String logger : nodes) {
                 try {
-                    NodeRoles some = new NodeRoles(nodes, leader, logger, targets, Set.of());
+                    NodeRoles some = new NodeRoles(nodes, leader, logger, targets, Set.of())
+                            .among(entry.topology(), withOtherLeaders(leader, entry.topology()));
                     return new AimedFault(form, entry, roles, read(form, entry, allowed, some));
                 } catch (IllegalArgumentException e) {
                     errors.add(e);
@@ -49,13 +52,18 @@ record AimedFault(Form form, Fields entry, SortedSet<String> roles, Fault exampl
         throw errors.get(0);
     }
 
+    private static List<String> withOtherLeaders(String leader, Topology topology) {
+        return Stream.concat(Stream.of(leader), topology.groups().stream().map(group -> group.nodes().get(0)))
+                .toList();
+    }
+
     private static Fault read(Form form, Fields entry, NodeRoles.Names allowed, NodeRoles roles) {
         return form.read().apply(entry.with(allowed, role -> roles.resolve(role, entry.words())));
     }
 
     /** @throws IllegalArgumentException with the line of the schedule, if a role has no node or the nodes do not fit together */
     Fault resolve(NodeRoles now) {
-        return read(form, entry, new NodeRoles.Names(List.copyOf(roles), 0), now);
+        return read(form, entry, new NodeRoles.Names(List.copyOf(roles), 0, entry.topology()), now);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -57,6 +58,29 @@ public interface FaultKind {
         return Optional.empty();
     }
 
+    /** The named targets of its random faults, which are used in turn; empty if the plan chooses among all nodes. */
+    default List<Aim> aims() {
+        return List.of();
+    }
+
+    /** A copy of this kind whose random faults have these targets. */
+    default FaultKind aimedAt(List<Aim> aims) {
+        return new Adjusted(this, shapes(), hold(), aims);
+    }
+
+    /**
+     * Whether its faults act on links rather than on nodes. Such a kind can be aimed at the links between two groups, and a group
+     * as its target means all members. It must override {@link #draw(String, Site, Dice)}.
+     */
+    default boolean actsOnLinks() {
+        return false;
+    }
+
+    /** Whether it finds suitable nodes in a system with groups by itself, unless the test names its targets. */
+    default boolean knowsGroups() {
+        return false;
+    }
+
     /** The least number of nodes that it needs. */
     default int nodesMin() {
         return 1;
@@ -75,6 +99,11 @@ public interface FaultKind {
         return true;
     }
 
+    /** Why its faults cannot hit the members of this group; empty if they can. */
+    default Optional<String> obstacleIn(Topology.Group group) {
+        return Optional.empty();
+    }
+
     /**
      * Generates a fault by choosing its remaining parameters.
      *
@@ -82,6 +111,11 @@ public interface FaultKind {
      * @param targets the nodes to be hit
      */
     Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice);
+
+    /** Generates a fault in a system with groups, or on named links. */
+    default Fault draw(String shape, Site site, Dice dice) {
+        return draw(shape, site.targets(), site.nodes(), dice);
+    }
 
     /** How its faults are read from a schedule. */
     List<Form> forms();

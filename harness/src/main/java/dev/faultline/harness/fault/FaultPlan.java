@@ -80,10 +80,18 @@ public record FaultPlan(List<PlanEntry> faults, Duration gap, Duration patience,
         for (FaultKind kind : kinds) {
             for (String shape : kind.shapes().stream().flatMap(List::stream).toList()) {
                 Seed own = seed.fork("fault " + plan.size());
-                plan.add(new Planned(plan.size() + 1, kind, shape, Target.ONE, kind.hold(), own));
+                FaultKind aimed = kind.aims().isEmpty() ? kind : kind.aimedAt(List.of(aimFor(kind, shape, plan.size())));
+                plan.add(new Planned(plan.size() + 1, aimed, shape, Target.ONE, kind.hold(), own));
             }
         }
         return new FaultPlan(plan, gap, TO_RECOVER_FROM_EACH);
+    }
+
+    /** The kind's targets take turns, except that a shape goes to a target that can have it: only an entry has clients. */
+    private static Aim aimFor(FaultKind kind, String shape, int turn) {
+        List<Aim> aims = new ArrayList<>(kind.aims());
+        Collections.rotate(aims, -turn);
+        return aims.stream().filter(aim -> aim.allows(kind, shape)).findFirst().orElse(aims.get(0));
     }
 
     /** As many faults as could fit into {@code time}, of every kind as many as of any other. */

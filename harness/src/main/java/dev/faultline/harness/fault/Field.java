@@ -2,9 +2,13 @@ package dev.faultline.harness.fault;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The context of a fault: the cluster, the system, its options, the clock, and the faults that overlap it. */
 public record Field(Cluster cluster, SystemUnderTest system, Options options, Clock clock, OtherFaults others) {
@@ -28,6 +32,19 @@ public record Field(Cluster cluster, SystemUnderTest system, Options options, Cl
         if (!(cluster instanceof InjectsFaults)) {
             node.shell().script(SYNC_DISK).orThrow();
         }
+    }
+
+    /** The known leader of each group that has one, or of the whole system if it has no groups. */
+    public List<String> leaders(Topology topology) {
+        if (!(system instanceof HasLeader led)) {
+            return List.of();
+        }
+        Stream<Node> leaders = topology.groups().isEmpty()
+                ? led.leader(cluster).stream()
+                : topology.groups().stream()
+                        .filter(Topology.Group::hasLeader)
+                        .flatMap(group -> led.leader(cluster, group).stream());
+        return leaders.map(Node::name).toList();
     }
 
     /** Injects the fault, through the cluster's own mechanism if it has one, and returns once it has taken effect. */

@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
 import dev.faultline.harness.store.Located;
@@ -31,6 +32,8 @@ public final class Fields {
     /** In sides, the nodes that are on no other side; in a link, all nodes but those at its other end. */
     private static final String OTHERS = "others";
 
+    private static final String ARROW = "<?->";
+
     private final Path file;
     private final String path;
     private final int line;
@@ -41,7 +44,11 @@ public final class Fields {
 
     /** @param path of the object within the file, empty for the whole */
     Fields(Path file, String path, Located object, List<String> nodes) {
-        this(file, path, object, nodes, NodeRoles.Names.NONE, role -> List.of());
+        this(file, path, object, nodes, Topology.NONE);
+    }
+
+    Fields(Path file, String path, Located object, List<String> nodes, Topology topology) {
+        this(file, path, object, nodes, new NodeRoles.Names(topology), role -> List.of());
     }
 
     private Fields(
@@ -68,6 +75,11 @@ public final class Fields {
         return new Fields(file, path, new Located(line, fields), nodes, allowedRoles, resolver);
     }
 
+    /** The services and groups of the system that the schedule is read for. */
+    public Topology topology() {
+        return roles.topology();
+    }
+
     /** The strings in the lists of this object, with each link split into its ends. */
     List<String> words() {
         return fields.values().stream()
@@ -81,7 +93,7 @@ public final class Fields {
         if (value instanceof List<?> list) {
             return list.stream().flatMap(item -> words(((Located) item).value()));
         }
-        return value instanceof String text ? Stream.of(text.split("->", -1)) : Stream.empty();
+        return value instanceof String text ? Stream.of(text.split(ARROW, -1)) : Stream.empty();
     }
 
     /** A string, a number or a list of such values, as the file has it. */
@@ -102,7 +114,7 @@ public final class Fields {
     }
 
     Fields object(String name) {
-        return new Fields(file, within(name), field(name), nodes);
+        return new Fields(file, within(name), field(name), nodes, topology());
     }
 
     /** Rejects every other field. */
@@ -171,9 +183,15 @@ public final class Fields {
         throw wrong(name, "must be a number of milliseconds, 0 to " + DAY_MILLIS + ", not " + shown(value));
     }
 
-    /** Names of nodes of this cluster, at least one. */
+    /** Names of nodes of this cluster, at least one. Beside sides, {@code others} means what it means in them. */
     public SortedSet<String> nodes(String name) {
-        return new TreeSet<>(nodes(field(name), within(name), null));
+        boolean hasOthers = has("sides") && words(field(name).value()).anyMatch(this::isOthers);
+        SortedSet<String> named =
+                new TreeSet<>(nodes(field(name), within(name), hasOthers ? notOnSides("sides") : null));
+        if (named.isEmpty()) {
+            throw wrong(name, "leave no node for \"" + OTHERS + "\"");
+        }
+        return named;
     }
 
     /** Groups of nodes, at least so many. */
@@ -185,9 +203,7 @@ public final class Fields {
         if (items.size() < least) {
             throw wrong(name, "must be at least two lists of nodes");
         }
-        List<String> named =
-                sides(items, name, List.of()).stream().flatMap(List::stream).toList();
-        List<List<String>> sides = sides(items, name, nodesBut(named));
+        List<List<String>> sides = sides(items, name, notOnSides(name));
         if (sides.contains(List.of())) {
             throw wrong(name, "leave no node for \"" + OTHERS + "\"");
         }
@@ -205,6 +221,12 @@ public final class Fields {
                 .toList();
     }
 
+    private List<String> notOnSides(String name) {
+        return nodesBut(sides(items(field(name), within(name)), name, List.of()).stream()
+                .flatMap(List::stream)
+                .toList());
+    }
+
     private List<String> nodesBut(List<String> named) {
         return nodes.stream().filter(node -> !named.contains(node)).toList();
     }
@@ -216,23 +238,32 @@ public final class Fields {
         for (int i = 0; i < items.size(); i++) {
             String where = within(name) + "[" + i + "]";
             String text = text(items.get(i), where);
-            String[] ends = text.split("->", -1);
+            String[] ends = text.split(ARROW, -1);
             int at = items.get(i).line();
-            if (ends.length != 2 || !isName(ends[0], true) || !isName(ends[1], true) || ends[0].equals(ends[1])) {
+            if (ends.length != 2 || !isName(ends[0], true) || !isName(ends[1], true) || isLoop(ends)) {
                 throw complaint(
                         at,
                         where,
-                        "no link \"" + text + "\" (such as n1->n2, between two of " + String.join(", ", nodes) + ")");
+                        "no link \"" + text + "\" (such as n1->n2, between two of " + String.join(", ", places()) + ")");
             }
+            Stream.of(ends).forEach(end -> requireName(end, true, at, where));
             List<String> from = resolve(ends[0], List.of(), at, where);
             List<String> to = resolve(ends[1], nodesBut(from), at, where);
-            Set<Link> named = Links.oneWay(ends[0].equals(OTHERS) ? nodesBut(to) : from, to);
+            Set<Link> named = Links.oneWay(isOthers(ends[0]) ? resolve(ends[0], nodesBut(to), at, where) : from, to);
             if (named.isEmpty()) {
                 throw complaint(at, where, "\"" + text + "\" is not a link between two nodes");
             }
             links.addAll(named);
+            if (text.contains("<->")) {
+                named.forEach(link -> links.add(link.reversed()));
+            }
         }
         return links;
+    }
+
+    /** The same name at both ends is allowed only for several nodes, and then means the links among them. */
+    private boolean isLoop(String[] ends) {
+        return ends[0].equals(ends[1]) && (isOthers(ends[0]) || fixed(ends[0]).size() < 2);
     }
 
     /** The objects of a list. */
@@ -242,7 +273,7 @@ public final class Fields {
         }
         List<Fields> objects = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
-            objects.add(new Fields(file, within(name) + "[" + i + "]", (Located) list.get(i), nodes));
+            objects.add(new Fields(file, within(name) + "[" + i + "]", (Located) list.get(i), nodes, topology()));
         }
         return objects;
     }
@@ -284,21 +315,51 @@ public final class Fields {
     }
 
     private boolean isName(String name, boolean allowOthers) {
-        return nodes.contains(name) || roles.contains(name) || (allowOthers && name.equals(OTHERS));
+        return isOthers(name) ? allowOthers : roles.contains(name) || !fixed(name).isEmpty();
+    }
+
+    private boolean isOthers(String name) {
+        return name.equals(OTHERS)
+                || roles.selection(name).filter(found -> found.part() == Selection.Part.OTHERS).isPresent();
+    }
+
+    /** The nodes of a name that means the same throughout a run; empty for any other name. */
+    private List<String> fixed(String name) {
+        if (nodes.contains(name)) {
+            return List.of(name);
+        }
+        return name.equals(NodeRoles.ALL) || name.equals(OTHERS)
+                ? nodes
+                : roles.selection(name)
+                        .filter(found -> !found.part().needsLeader())
+                        .map(Selection::first)
+                        .orElse(List.of());
+    }
+
+    /** The names of nodes, services, groups and zones, for a message. */
+    private List<String> places() {
+        return Stream.concat(nodes.stream(), Selection.listed(topology()).stream()).toList();
     }
 
     private void requireName(String name, boolean allowOthers, int at, String where) {
         if (!isName(name, allowOthers)) {
-            String allowed = Stream.of(nodes, roles.listed(), allowOthers ? List.of(OTHERS) : List.<String>of())
+            String allowed = Stream.of(places(), roles.listed(), allowOthers ? List.of(OTHERS) : List.<String>of())
                     .flatMap(List::stream)
                     .collect(Collectors.joining(", "));
             throw complaint(at, where, "no node \"" + name + "\" (" + allowed + ")");
+        }
+        if (roles.selection(name).filter(found -> found.lacksLeader(topology())).isPresent()) {
+            throw complaint(at, where, Selection.withoutLeader(name));
         }
     }
 
     private List<String> resolve(String name, List<String> others, int at, String where) {
         try {
-            return name.equals(OTHERS) ? others : nodes.contains(name) ? List.of(name) : nodesOfRole.apply(name);
+            List<String> fixed = fixed(name);
+            if (isOthers(name)) {
+                return others.stream().filter(fixed::contains).toList();
+            }
+            return fixed.isEmpty() ? nodesOfRole.apply(name) : fixed;
         } catch (IllegalArgumentException e) {
             throw complaint(at, where, String.valueOf(e.getMessage()));
         }

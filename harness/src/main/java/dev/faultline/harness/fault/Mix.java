@@ -63,18 +63,28 @@ final class Mix {
         private final FaultKind kind;
         private final Deck<String> shapes;
         private final Deck<Target> aims;
+        private final Deck<Aim> named;
 
         Part(FaultKind kind, Seed decks) {
             this.kind = kind;
             this.shapes = new Deck<>(kind.shapes(), decks.fork("shapes of " + kind.name()));
             this.aims = new Deck<>(List.of(targets), decks.fork("targets of " + kind.name()));
+            this.named = new Deck<>(List.of(kind.aims()), decks.fork("named targets of " + kind.name()));
         }
 
         /** The first fault hits the leader, if leaders may be hit, because a short run would often miss it otherwise. */
         Planned deal() {
             Target target = drawn == 0 && targets.contains(Target.LEADER) ? Target.LEADER : aims.deal();
+            FaultKind aimed = kind.aims().isEmpty() ? kind : kind.aimedAt(List.of(nextAim()));
             Seed own = seed.fork("fault " + drawn++);
-            return new Planned(drawn, kind, shapes.deal(), target, kind.hold(), own);
+            return new Planned(drawn, aimed, shapes.deal(), target, kind.hold(), own);
+        }
+
+        private Aim nextAim() {
+            return kind.aims().stream()
+                    .filter(aim -> drawn == 0 && aim.isLeader())
+                    .findFirst()
+                    .orElseGet(named::deal);
         }
     }
 

@@ -1,29 +1,38 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.Selection.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the names {@code leader}, {@code follower}, {@code logger} and {@code F1}, {@code F2} ... in a schedule stand for at one
- * moment of a run.
+ * What the names {@code leader}, {@code follower}, {@code logger}, {@code F1} and {@code db:leader} in a schedule stand for at
+ * one moment of a run.
  *
  * @param leader null if none is known
  * @param logger the node whose log line fired the trigger; null if there is none
  * @param targets by the number of a schedule's entry, the targets of its latest fault
  * @param faulty the targets of the active faults
+ * @param leaders the known leader of each group, or of the whole system
  */
 public record NodeRoles(
         List<String> nodes,
         @Nullable String leader,
         @Nullable String logger,
         Map<Integer, List<String>> targets,
-        Set<String> faulty) {
+        Set<String> faulty,
+        Topology topology,
+        List<String> leaders) {
+    static final String ALL = "all";
+    private static final Pattern LED = Pattern.compile("(?!(service|group|zone):[^:]*$)(.*:)?(leader|follower)");
     private static final Pattern FAULT = Pattern.compile("F[1-9][0-9]{0,8}");
     private static final String LEADER = "leader";
     private static final String FOLLOWER = "follower";
@@ -33,50 +42,106 @@ public record NodeRoles(
         nodes = List.copyOf(nodes);
         targets = Map.copyOf(targets);
         faulty = Set.copyOf(faulty);
+        leaders = List.copyOf(leaders);
     }
 
-    /** Whether the name stands for this node. Here every node but the leader is a follower. */
-    public boolean includes(String name, String node) {
+    /** The roles in a system without services. */
+    public NodeRoles(
+            List<String> nodes,
+            @Nullable String leader,
+            @Nullable String logger,
+            Map<Integer, List<String>> targets,
+            Set<String> faulty) {
+        this(nodes, leader, logger, targets, faulty, Topology.NONE, Stream.ofNullable(leader).toList());
+    }
+
+    /** The same roles in a system with this topology, where the plain {@code leader} is that of the first group that has one. */
+    public NodeRoles among(Topology services, List<String> known) {
+        String first = new Selection(ledNodes(services), Part.LEADER).leader(known);
+        return new NodeRoles(nodes, first, logger, targets, faulty, services, known);
+    }
+
+    private List<String> ledNodes(Topology services) {
+        return services.leadingGroup().map(Topology.Group::nodes).orElse(nodes);
+    }
+
+    private Optional<Selection> selection(String name) {
         return switch (name) {
-            case LEADER -> node.equals(leader);
-            case FOLLOWER -> leader != null && !node.equals(leader);
-            default -> name.equals(node) || targetsOf(name).contains(node);
+            case LEADER -> Optional.of(new Selection(ledNodes(topology), Part.LEADER));
+            case FOLLOWER -> Optional.of(new Selection(ledNodes(topology), Part.FOLLOWER));
+            case ALL -> Optional.of(new Selection(nodes, Part.ALL));
+            default -> nodes.contains(name) ? Optional.empty() : named(name, topology);
         };
     }
 
+    /** The service, group or zone of that name, unless a role has the name. */
+    private static Optional<Selection> named(String name, Topology topology) {
+        return List.of(LEADER, FOLLOWER, LOGGER).contains(name) || faultNumber(name) > 0
+                ? Optional.empty()
+                : Selection.of(name, topology);
+    }
+
+    /** Whether the name stands for this node. Here every member but the leader is a follower. */
+    public boolean includes(String name, String node) {
+        return selection(name)
+                .map(selection -> includes(selection, node))
+                .orElseGet(() -> name.equals(node) || targetsOf(name).contains(node));
+    }
+
+    private boolean includes(Selection selection, String node) {
+        String leading = selection.leader(leaders);
+        return switch (selection.part()) {
+            case LEADER -> node.equals(leading);
+            case FOLLOWER -> leading != null && !node.equals(leading) && selection.pool().contains(node);
+            default -> selection.first().contains(node);
+        };
+    }
+
+    /** Whether the name depends on a leader that is not known. */
+    boolean lacksLeader(String name) {
+        return selection(name)
+                .filter(selection -> selection.part().needsLeader() && selection.leader(leaders) == null)
+                .isPresent();
+    }
+
     /**
-     * The nodes that a name stands for. The follower is the first node that does not lead, preferably one without a fault.
-     * If active faults have left the cluster without a leader, it is the first node that they do not target.
+     * The nodes that a name stands for. The follower is the first member that does not lead, preferably one without a fault.
+     * If active faults have left its group without a leader, it is the first member that they do not target.
      *
      * @param beside the other names in the same entry, whose nodes are not chosen as the follower
      * @throws IllegalArgumentException if there are none
      */
     List<String> resolve(String name, Collection<String> beside) {
-        List<String> found = switch (name) {
-            case LEADER -> leader == null ? List.of() : List.of(leader);
-            case LOGGER -> logger == null ? List.of() : List.of(logger);
-            case FOLLOWER ->
-                nodes.stream()
-                        .filter(node -> leader == null ? isSpared(node) : includes(FOLLOWER, node))
-                        .filter(node -> beside.stream().noneMatch(other -> isNamedBy(other, node)))
-                        .sorted(Comparator.comparing(faulty::contains))
-                        .limit(1)
-                        .toList();
-            default -> targetsOf(name);
-        };
+        List<String> found = selection(name)
+                .map(selection -> selection.part() == Part.FOLLOWER
+                        ? follower(selection, beside)
+                        : nodes.stream().filter(node -> includes(selection, node)).toList())
+                .orElseGet(() -> name.equals(LOGGER) ? Stream.ofNullable(logger).toList() : targetsOf(name));
         if (found.isEmpty()) {
             throw new IllegalArgumentException(
-                    needsLeader(name) && leader == null ? "no leader is known" : "no node is " + describe(name));
+                    lacksLeader(name) ? "no leader is known" : "no node is " + describe(name));
         }
         return found;
+    }
+
+    private List<String> follower(Selection group, Collection<String> beside) {
+        return group.pool().stream()
+                .filter(node -> group.leader(leaders) == null ? isSpared(node) : includes(group, node))
+                .filter(node -> beside.stream().noneMatch(other -> isNamedBy(other, node, group)))
+                .sorted(Comparator.comparing(faulty::contains))
+                .limit(1)
+                .toList();
     }
 
     private boolean isSpared(String node) {
         return !faulty.isEmpty() && !faulty.contains(node);
     }
 
-    private boolean isNamedBy(String name, String node) {
-        return name.equals(LOGGER) ? node.equals(logger) : !name.equals(FOLLOWER) && includes(name, node);
+    private boolean isNamedBy(String name, String node, Selection group) {
+        boolean coversGroup = selection(name)
+                .filter(other -> other.part() == Part.FOLLOWER || other.first().containsAll(group.pool()))
+                .isPresent();
+        return name.equals(LOGGER) ? node.equals(logger) : !coversGroup && includes(name, node);
     }
 
     private static String describe(String name) {
@@ -88,12 +153,13 @@ public record NodeRoles(
     }
 
     static boolean needsLeader(String name) {
-        return name.equals(LEADER) || name.equals(FOLLOWER);
+        return LED.matcher(name).matches();
     }
 
     /** The roles that an entry may name. */
-    static Names names(int number, boolean onLogLine) {
-        return new Names(onLogLine ? List.of(LEADER, FOLLOWER, LOGGER) : List.of(LEADER, FOLLOWER), number - 1);
+    static Names names(int number, boolean onLogLine, Topology topology) {
+        return new Names(
+                onLogLine ? List.of(LEADER, FOLLOWER, LOGGER) : List.of(LEADER, FOLLOWER), number - 1, topology);
     }
 
     /**
@@ -101,11 +167,21 @@ public record NodeRoles(
      *
      * @param faults F1 up to this number belong to the set
      */
-    record Names(List<String> words, int faults) {
-        static final Names NONE = new Names(List.of(), 0);
+    record Names(List<String> words, int faults, Topology topology) {
+        /** No roles but those of groups. */
+        Names(Topology topology) {
+            this(List.of(), 0, topology);
+        }
+
+        /** What a name selects that is neither a node nor a plain role. */
+        Optional<Selection> selection(String name) {
+            return named(name, topology);
+        }
 
         boolean contains(String name) {
-            return words.contains(name) || (faultNumber(name) > 0 && faultNumber(name) <= faults);
+            return words.contains(name)
+                    || (faultNumber(name) > 0 && faultNumber(name) <= faults)
+                    || selection(name).filter(found -> found.part().needsLeader()).isPresent();
         }
 
         /** The names for a message. */

@@ -4,6 +4,8 @@ import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ public record Planned(int number, FaultKind ofKind, String shape, Target target,
 
     @Override
     public String whom() {
-        return target.word();
+        return aim().map(Aim::word).orElse(target.word());
     }
 
     @Override
@@ -39,7 +41,19 @@ public record Planned(int number, FaultKind ofKind, String shape, Target target,
     /** Chooses the nodes. */
     @Override
     public Fault resolve(List<String> nodes, @Nullable String leader) {
+        return resolveAmong(nodes, Stream.ofNullable(leader).toList());
+    }
+
+    /** Chooses the nodes, given the known leader of each group. */
+    public Fault resolveAmong(List<String> nodes, List<String> leaders) {
         Dice dice = seed.dice();
-        return ofKind.draw(shape, target.pick(nodes, leader, dice), nodes, dice);
+        String leader = leaders.isEmpty() ? null : leaders.get(0);
+        return aim().map(aim -> aim.draw(ofKind, shape, nodes, leaders, dice))
+                .orElseGet(() -> ofKind.draw(shape, target.pick(nodes, leader, dice), nodes, dice));
+    }
+
+    /** Its named target, which is the first of its kind's and takes the place of {@link #target}. */
+    public Optional<Aim> aim() {
+        return ofKind.aims().stream().findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.Formats;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.Located;
@@ -31,7 +32,11 @@ public final class ScheduleFile {
     /** What they do at the end. */
     public static final String FINAL_OPERATIONS = "finalOperations";
 
-    private static final List<String> TOP = List.of("$schema", "version", "faults", OPERATIONS, FINAL_OPERATIONS);
+    /** The service that each node ran when the file was written. */
+    private static final String SERVICES = "services";
+
+    private static final List<String> TOP =
+            List.of("$schema", "version", SERVICES, "faults", OPERATIONS, FINAL_OPERATIONS);
 
     private ScheduleFile() {}
 
@@ -42,8 +47,19 @@ public final class ScheduleFile {
 
     /** @param beside further lists of the file, by name */
     public static void write(Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> beside) {
+        write(file, faults, beside, Topology.NONE);
+    }
+
+    /** Writes the file with the service name of each node ahead of the faults. */
+    public static void write(
+            Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> beside, Topology topology) {
         Map<String, Object> schedule = new LinkedHashMap<>();
         schedule.put("version", timed(faults).size() < faults.size() || Overlaps.any(faults) ? 2 : 1);
+        if (!topology.members().isEmpty()) {
+            Map<String, String> services = new LinkedHashMap<>();
+            topology.members().forEach(member -> services.put(member.node(), member.name()));
+            schedule.put(SERVICES, services);
+        }
         schedule.put("faults", faults.stream().map(ScheduleFile::written).toList());
         schedule.putAll(beside);
         Json.write(file, schedule);
@@ -83,7 +99,7 @@ public final class ScheduleFile {
      */
     public static List<Scheduled> read(
             Path file, List<FaultKind> kinds, List<String> nodes, SystemUnderTest system, Duration timeLimit) {
-        Fields top = new Fields(file, "", Located.read(file), nodes);
+        Fields top = new Fields(file, "", Located.read(file), nodes, system.topology(nodes));
         long version = top.has("version") ? top.whole("version") : 1;
         if (version < 1 || version > VERSION) {
             throw top.wrong(
@@ -93,6 +109,9 @@ public final class ScheduleFile {
                             : "must be 1 to " + VERSION + ", not " + version);
         }
         top.only(TOP);
+        if (top.has(SERVICES)) {
+            requireSameServices(top.object(SERVICES), nodes);
+        }
         List<Scheduled> faults = new ArrayList<>();
         for (Fields fields : top.objects("faults")) {
             Scheduled next = scheduled(fields, faults, kinds, nodes, system);
@@ -111,6 +130,20 @@ public final class ScheduleFile {
             faults.add(next);
         }
         return faults;
+    }
+
+    /** Nodes are numbered in the order of the services, so after a change of that order the faults would hit other services. */
+    private static void requireSameServices(Fields services, List<String> nodes) {
+        services.only(nodes);
+        for (String node : nodes) {
+            String now = services.topology().nameOf(node);
+            if (services.has(node) && !now.equals(node) && !services.word(node).equals(now)) {
+                throw services.wrong(
+                        node,
+                        "was " + services.word(node) + " when the file was written, but is " + now
+                                + " now; name the services in the faults, and remove \"services\"");
+            }
+        }
     }
 
     private static void requireTimeForDelay(Fields fields, Scheduled entry, Duration timeLimit) {
@@ -177,9 +210,10 @@ public final class ScheduleFile {
         if (logged && system.logs().isEmpty()) {
             throw fields.wrong("on", system.name() + " has no log");
         }
-        Fault fault = AimedFault.read(form, fields, NodeRoles.names(number, logged), earlier, nodes);
+        Fault fault = AimedFault.read(form, fields, NodeRoles.names(number, logged, fields.topology()), earlier, nodes);
+        requireFit(fields, fault, kinds);
         if (fields.has("port") && form.kind().equals("partition")) {
-            requirePeerPort(fields, system);
+            requirePeerPort(fields, fault, system);
         }
         Scheduled scheduled = new Scheduled(number, fault, at, hold, trigger);
         if (scheduled.needsLeader() && !(system instanceof HasLeader)) {
@@ -190,9 +224,26 @@ public final class ScheduleFile {
         return scheduled;
     }
 
+    private static void requireFit(Fields fields, Fault fault, List<FaultKind> kinds) {
+        // The nodes of a role are only examples until the fault starts.
+        List<String> known = fault instanceof AimedFault ? List.of() : List.copyOf(fault.targets());
+        for (FaultKind kind : kinds) {
+            for (String node : kind.name().equals(fault.kind()) ? known : List.<String>of()) {
+                fields.topology().groupOf(node).flatMap(kind::obstacleIn).ifPresent(obstacle -> {
+                    throw fields.wrong("targets", obstacle);
+                });
+            }
+        }
+    }
+
     /** Blocking any other port between the nodes would be proved, and would test nothing. */
-    private static void requirePeerPort(Fields fields, SystemUnderTest system) {
-        List<Integer> ports = system.ports().peer();
+    private static void requirePeerPort(Fields fields, Fault fault, SystemUnderTest system) {
+        List<Integer> reached = fault.links().stream()
+                .flatMap(link -> fields.topology().member(link.to()).stream())
+                .flatMap(member -> member.ports().peer().stream())
+                .distinct()
+                .toList();
+        List<Integer> ports = reached.isEmpty() ? system.ports().peer() : reached;
         long port = fields.whole("port");
         if (!ports.contains((int) port)) {
             throw fields.wrong(

@@ -62,6 +62,11 @@ public record Scheduled(int number, Fault fault, Duration at, Duration hold, Opt
         return fault instanceof AimedFault aimed ? aimed.resolve(roles) : fault;
     }
 
+    /** Whether its nodes depend on a leader that is not known. */
+    public boolean lacksLeader(NodeRoles roles) {
+        return fault instanceof AimedFault aimed && aimed.roles().stream().anyMatch(roles::lacksLeader);
+    }
+
     /** Whether its nodes or its trigger depend on which node leads. */
     public boolean needsLeader() {
         return trigger.filter(Trigger::needsLeader).isPresent()

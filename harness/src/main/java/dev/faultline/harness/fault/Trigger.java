@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +124,7 @@ public record Trigger(Event event, Duration delay, int times) {
             return new LeaderChange();
         }
         if (on.has("fault")) {
-            NodeRoles.Names earlier = new NodeRoles.Names(List.of(), number - 1);
+            NodeRoles.Names earlier = new NodeRoles.Names(List.of(), number - 1, Topology.NONE);
             String name = on.word("fault");
             if (!earlier.contains(name)) {
                 String allowed = number == 1 ? "this is the first" : String.join(", ", earlier.listed());
@@ -137,7 +138,7 @@ public record Trigger(Event event, Duration delay, int times) {
         } catch (PatternSyntaxException e) {
             throw on.wrong("log", "must be a regular expression: " + e.getDescription());
         }
-        Fields naming = on.with(NodeRoles.names(number, false), role -> List.of());
+        Fields naming = on.with(NodeRoles.names(number, false, on.topology()), role -> List.of());
         return new LogLine(regex, on.has("node") ? Optional.of(naming.nodeOrRole("node")) : Optional.empty());
     }
 }

@@ -69,14 +69,14 @@ public @interface ChaosTest {
 
     /**
      * The kinds of fault to inject, in a random order that the seed decides, each with an optional shape and weight:
-     * {@code kill}, {@code disk:lose=2}. Default: none.
+     * {@code kill}, {@code disk:lose=2}, or with a target {@code partition@db:leader}. Default: none.
      */
     String[] faults() default {};
 
     /** A schedule file to use instead of random faults, relative to the module. */
     String schedule() default "";
 
-    /** Which nodes faults target. */
+    /** Which nodes faults target. Services, groups, zones and links may be named: {@code db:leader}, {@code app/db}. */
     String[] targets() default {"one", "minority", "majority", "all", "leader"};
 
     /** How long the workload runs, in seconds. */

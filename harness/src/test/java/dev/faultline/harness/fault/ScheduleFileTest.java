@@ -378,7 +378,7 @@ class ScheduleFileTest {
         {"version": 1}                           ! written.json:1: faults: is missing
         {"version": 1, "faults": {}}             ! written.json:1: faults: must be a list
         {"version": 1, "faults": [7]}            ! written.json:1: faults[0]: must be an object
-        {"version": 1, "faults": [], "seed": 1}  ! written.json:1: seed: no such field ($schema, version, faults, operations, finalOperations)
+        {"version": 1, "faults": [], "seed": 1}  ! written.json:1: seed: no such field ($schema, version, services, faults, operations, finalOperations)
         []                                       ! written.json:1: must be an object
         {"version": 1, "version": 1}             ! written.json:1: Duplicate field 'version'
         {} {}                                    ! written.json:1: unexpected content after the end of the document

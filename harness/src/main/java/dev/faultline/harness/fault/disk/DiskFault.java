@@ -1,6 +1,7 @@
 package dev.faultline.harness.fault.disk;
 
 import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
@@ -15,6 +16,7 @@ import dev.faultline.harness.time.Dice;
 import java.nio.file.FileSystems;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.regex.PatternSyntaxException;
 
@@ -104,6 +106,11 @@ public final class DiskFault implements FaultKind {
     @Override
     public boolean possibleOn(SystemUnderTest system) {
         return system instanceof HasDisk && system instanceof Killable;
+    }
+
+    @Override
+    public Optional<String> obstacleIn(Topology.Group group) {
+        return group.hasData() ? Optional.empty() : Optional.of("the group " + group.name() + " has no data directory");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -71,6 +72,17 @@ public final class Connection implements FaultKind {
                 ? Collections.emptySortedSet()
                 : new TreeSet<>(List.of(DrawnLinks.one(nodes, targets, dice)));
         return shape.startsWith("reset") ? new Reset(first, links) : new HalfOpen(first, links);
+    }
+
+    @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        SortedSet<Link> links = site.linksUnless(Reach.ofClients(shape));
+        return shape.startsWith("reset") ? new Reset(site.targets(), links) : new HalfOpen(site.targets(), links);
     }
 
     @Override

@@ -39,7 +39,9 @@ public record Loss(String shape, SortedSet<String> targets, SortedSet<Link> link
 
     @Override
     public String description() {
-        return summary().replace(" % ", " % of packets ");
+        return shape.equals("link")
+                ? "lose " + Math.round(100 * probability) + " % of packets on " + String.join(" ", Fault.words(links))
+                : summary().replace(" % ", " % of packets ");
     }
 
     @Override

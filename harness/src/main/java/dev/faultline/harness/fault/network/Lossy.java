@@ -3,6 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -79,6 +80,23 @@ public final class Lossy implements FaultKind {
             return new Loss(shape, DrawnLinks.ends(link), new TreeSet<>(List.of(link)), PROBABILITY);
         }
         return new Loss("nodes", targets, DrawnLinks.around(nodes, targets), PROBABILITY);
+    }
+
+    @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        if (site.links().isEmpty()) {
+            return draw(shape, site.targets(), site.nodes(), dice);
+        }
+        return new Loss(
+                shape,
+                site.targets(),
+                shape.equals("link") ? site.links() : DrawnLinks.bothWays(site.links()),
+                PROBABILITY);
     }
 
     @Override

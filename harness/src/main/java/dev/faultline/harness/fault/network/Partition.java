@@ -5,6 +5,7 @@ import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Fields;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -107,6 +108,22 @@ public final class Partition implements FaultKind {
         }
         String named = targets.size() == 1 ? "one" : "split";
         return new Cut(named, targets, Links.between(chosen, rest), List.of(chosen, rest));
+    }
+
+    @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    /** Halves, rings and bridges need peers. Other nodes are separated from the targets, in one direction or in both. */
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        if (site.amongPeers() || !shape.equals("one-way")) {
+            return draw(site.amongPeers() ? shape : "nodes", site.targets(), site.nodes(), dice);
+        }
+        List<String> chosen = List.copyOf(site.targets());
+        List<String> rest = site.nodes().stream().filter(n -> !chosen.contains(n)).toList();
+        return new Cut(shape, site.targets(), Links.oneWay(rest, chosen), List.of(rest, chosen));
     }
 
     private static Fault partialCut(

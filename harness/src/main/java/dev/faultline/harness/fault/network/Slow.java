@@ -3,6 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -87,11 +88,31 @@ public final class Slow implements FaultKind {
         return new SlowLinks(new TreeSet<>(List.of(targets.first())), new TreeSet<>(List.of(link)), LATENCY, JITTER);
     }
 
+    @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        SortedSet<Link> links = site.linksUnless(shape.equals("client") || Reach.ofClients(shape));
+        if (!shape.equals("client") && !shape.equals("link")) {
+            return impaired(shape, site.targets(), links);
+        }
+        return links.isEmpty()
+                ? new SlowClients(site.targets(), LATENCY, JITTER)
+                : new SlowLinks(site.targets(), links, LATENCY, JITTER);
+    }
+
     private static Fault impaired(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         boolean clients = Reach.ofClients(shape) || nodes.size() < 2;
         SortedSet<Link> links =
                 clients ? Collections.emptySortedSet() : new TreeSet<>(List.of(DrawnLinks.one(nodes, targets, dice)));
-        SortedSet<String> hit = clients ? targets : new TreeSet<>(List.of(targets.first()));
+        return impaired(shape, clients ? targets : new TreeSet<>(List.of(targets.first())), links);
+    }
+
+    /** @param links empty for the connections of clients */
+    private static Fault impaired(String shape, SortedSet<String> hit, SortedSet<Link> links) {
         if (shape.startsWith("jitter")) {
             return new Jitter(hit, links, JITTER_ALONE_MILLIS);
         }

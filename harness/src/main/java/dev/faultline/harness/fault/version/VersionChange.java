@@ -1,8 +1,10 @@
 package dev.faultline.harness.fault.version;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.Upgradable;
@@ -61,6 +63,16 @@ public final class VersionChange implements FaultKind {
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         return new Upgrade(new TreeSet<>(nodes));
+    }
+
+    /** One image fits one group. */
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        List<String> group = site.topology()
+                .groupOf(site.targets().first())
+                .map(Topology.Group::nodes)
+                .orElse(site.nodes());
+        return draw(shape, site.targets(), group, dice);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
@@ -38,8 +39,8 @@ final class ExecutedSchedule {
     private boolean overlaps;
     private boolean saved;
 
-    ExecutedSchedule(RunFolder folder) {
-        this.file = new GrowingFile<>(folder.schedule(), ScheduleFile::write);
+    ExecutedSchedule(RunFolder folder, Topology topology) {
+        this.file = new GrowingFile<>(folder.schedule(), (path, some) -> ScheduleFile.write(path, some, Map.of(), topology));
     }
 
     /**

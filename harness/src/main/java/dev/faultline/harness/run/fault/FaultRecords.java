@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Firing;
 import dev.faultline.harness.store.FaultsRecord;
@@ -30,9 +31,9 @@ final class FaultRecords {
 
     private @Nullable Recovery recovery;
 
-    FaultRecords(RunFolder folder, Watch watch, long origin) {
+    FaultRecords(RunFolder folder, Topology topology, Watch watch, long origin) {
         this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
-        this.executed = new ExecutedSchedule(folder);
+        this.executed = new ExecutedSchedule(folder, topology);
         this.watch = watch;
         this.origin = origin;
         save();

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
@@ -11,13 +12,13 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Firing;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
-import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ final class Injector {
     private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final Field field;
+    private final Topology topology;
     private final RunClock clock;
     private final FaultPlan plan;
     private final IntUnaryOperator quorum;
@@ -49,6 +51,7 @@ final class Injector {
             Triggers triggers,
             FaultRecords records) {
         this.field = clock.field();
+        this.topology = field.system().topology(field.cluster().names());
         this.clock = clock;
         this.plan = plan;
         this.quorum = quorum;
@@ -87,50 +90,44 @@ final class Injector {
             return injectScheduled(scheduled);
         }
         List<String> nodes = field.cluster().names();
-        String leader = leader();
-        if (planned instanceof Planned random) {
-            Optional<Planned> placed =
-                    new Placement(plan, nodes, leader, quorums()).place(random, active.faults());
-            if (placed.isEmpty()) {
-                return planned.name() + " left out: the active faults leave no room for it";
-            }
-            planned = placed.get();
+        Planned random = (Planned) planned;
+        List<String> leaders = awaitLeaders(
+                known -> random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
+        Optional<Planned> placed =
+                new Placement(plan, nodes, leaders, quorums()).place(random, active.faults());
+        if (placed.isEmpty()) {
+            return planned.name() + " left out: the active faults leave no room for it";
         }
-        Fault fault = planned.resolve(nodes, leader);
+        Fault fault = placed.get().resolveAmong(nodes, leaders);
         if (clock.isRealTime() && missesLoad(asked)) {
             return planned.name() + " left out: the load is about to end";
         }
-        return begin(planned, fault, leader, null);
+        return begin(placed.get(), fault, leaders, null);
     }
 
     private String injectScheduled(Scheduled entry) {
-        AtomicReference<@Nullable String> leader = new AtomicReference<>(entry.needsLeader() ? null : leader());
+        List<String> early = entry.needsLeader() ? List.of() : field.leaders(topology);
         clock.awaitTime(entry.at().toNanos(), FaultSchedule.AHEAD);
-        if (entry.needsLeader()) {
-            Await.until(field.clock(), TO_ELECT, LEADER_PACE, () -> {
-                leader.set(leader());
-                return leader.get() != null;
-            });
-        }
-        return begin(entry, entry.resolve(triggers.roles(leader.get(), null)), leader.get(), null);
+        List<String> leaders =
+                entry.needsLeader() ? awaitLeaders(known -> !entry.lacksLeader(triggers.roles(known, null))) : early;
+        return begin(entry, entry.resolve(triggers.roles(leaders, null)), leaders, null);
     }
 
     /** Nothing is inspected first, since every moment adds to the latency. The heal is followed by the usual inspection. */
     private String injectTriggered(Firing firing) {
         Scheduled entry = firing.entry();
         try {
-            return begin(entry, entry.fault(), firing.leader(), firing);
+            return begin(entry, entry.fault(), firing.leaders(), firing);
         } finally {
             triggers.injected(firing, active.find(entry.number()).map(any -> untilHeal(entry)));
         }
     }
 
-    private String begin(PlanEntry planned, Fault fault, @Nullable String leader, @Nullable Firing firing) {
+    private String begin(PlanEntry planned, Fault fault, List<String> leaders, @Nullable Firing firing) {
         Optional<String> conflict = active.conflict(fault);
         if (conflict.isPresent()) {
             throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());
         }
-        List<String> leaders = leader == null ? List.of() : List.of(leader);
         Quorums quorums = quorums();
         List<Fault> all = Stream.concat(active.faults().stream(), Stream.of(fault)).toList();
         // A recorded leader that does not work counts as deposed, but the loss of a balancer causes no election.
@@ -196,9 +193,14 @@ final class Injector {
         return Quorums.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()));
     }
 
-    private @Nullable String leader() {
-        return field.system() instanceof HasLeader has
-                ? has.leader(field.cluster()).map(Object::toString).orElse(null)
-                : null;
+    /** The known leaders, as soon as they suffice or an election has had its time. */
+    private List<String> awaitLeaders(Predicate<List<String>> suffice) {
+        List<String> leaders = new ArrayList<>();
+        Await.until(field.clock(), TO_ELECT, LEADER_PACE, () -> {
+            leaders.clear();
+            leaders.addAll(field.leaders(topology));
+            return suffice.test(leaders);
+        });
+        return List.copyOf(leaders);
     }
 }

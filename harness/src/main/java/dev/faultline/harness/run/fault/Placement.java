@@ -15,16 +15,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the nodes of a random fault so that it does not conflict with the active faults. It tries the planned draw, then
  * other draws, then a single node as the target, and last the other shapes of the kind.
  *
- * @param leader null if none is known
+ * @param leaders the known leader of each group
  */
 record Placement(
-        FaultPlan plan, List<String> nodes, @Nullable String leader, Quorums quorums) {
+        FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums) {
     private static final int DRAWS = 24;
 
     /** The first variant that also leaves room for the next fault of its group, else the first that fits; empty if none fits. */
@@ -49,7 +48,7 @@ record Placement(
         Stream<Planned> preferred = variants(planned)
                 .limit(acting.isEmpty() ? 0 : DRAWS)
                 .filter(variant ->
-                        !Collections.disjoint(variant.resolve(nodes, leader).stopped(), acting));
+                        !Collections.disjoint(variant.resolveAmong(nodes, leaders).stopped(), acting));
         return Stream.concat(preferred, variants(planned)).filter(variant -> fits(variant, active));
     }
 
@@ -75,7 +74,7 @@ record Placement(
     }
 
     private boolean fits(Planned variant, List<Fault> active) {
-        Fault fault = variant.resolve(nodes, leader);
+        Fault fault = variant.resolveAmong(nodes, leaders);
         return active.stream().allMatch(other -> Claim.conflict(other, fault).isEmpty())
                 && (active.isEmpty() || findsWrites(fault, active));
     }
@@ -88,7 +87,7 @@ record Placement(
 
     private List<Fault> with(List<Fault> active, Planned variant) {
         List<Fault> all = new ArrayList<>(active);
-        all.add(variant.resolve(nodes, leader));
+        all.add(variant.resolveAmong(nodes, leaders));
         return all;
     }
 }

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 /**
  * Which faults a test is to have, in the words that users write, and the plan that comes of them.
  *
- * @param kinds each with an optional shape and weight: {@code kill}, {@code kill=3}, {@code disk:lose=2}; a
- *     {@code +} joins kinds that overlap
+ * @param kinds each with an optional shape, target and weight: {@code kill}, {@code kill=3}, {@code disk:lose=2},
+ *     {@code kill@db:leader}; a {@code +} joins kinds that overlap
  * @param limits the maximum number of faults for some of {@code kinds}, named without the weight
- * @param targets whom faults hit
+ * @param targets the targets of the kinds that name none
  * @param interval how long the cluster is left alone before each
  * @param hold how long each that is drawn holds; empty for as long as the system wants, or its kind does by default
  * @param overlap up to how many random faults are active at once
@@ -102,14 +102,23 @@ public record FaultWords(
      * @throws IllegalArgumentException in one line, naming the option and what is allowed
      */
     public Chosen mixed(SystemUnderTest system, int nodes, Duration timeLimit, Seed seed) {
-        List<Share> shares = forFailover(shares(system, nodes), system, timeLimit);
+        TargetWords aims = aims(targets, system, nodes);
+        List<Share> shares = forFailover(shares(system, aims), system, timeLimit);
         List<FaultKind> drawn = kindsOf(shares);
         if (overlap > 1 && drawn.isEmpty()) {
             throw new IllegalArgumentException("--overlap: applies only to the faults that --faults names");
         }
         requireUse(Faults.names(drawn));
         requireTimeFor(shares, timeLimit);
-        return Chosen.of(FaultPlan.mixOf(shares, chosenTargets(), interval, timeLimit, seed, overlap), drawn);
+        return Chosen.of(FaultPlan.mixOf(shares, aims.plain(), interval, timeLimit, seed, overlap), drawn);
+    }
+
+    private static TargetWords aims(List<String> words, SystemUnderTest system, int nodes) {
+        return new TargetWords(words, system.topology(names(nodes)), names(nodes));
+    }
+
+    private static List<String> names(int nodes) {
+        return IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
     }
 
     private static List<FaultKind> kindsOf(List<Share> shares) {
@@ -143,6 +152,7 @@ public record FaultWords(
     public Chosen eachOnce(SystemUnderTest system, int nodes, Seed seed) {
         Lacking lacking = machine.apply(Faults.names());
         Predicate<String> injected = Faults.supported(system, injects);
+        TargetWords aims = aims(targets.equals(TARGETS) ? List.of(Target.ONE.word()) : targets, system, nodes);
         List<FaultKind> chosen = kinds.isEmpty()
                 ? Stream.concat(Faults.byDefault().stream(), Faults.actions(system).stream())
                         .filter(kind ->
@@ -150,8 +160,9 @@ public record FaultWords(
                         .filter(kind -> lacking.of(kind).isEmpty() && most(kind) > 0)
                         .map(lacking::without)
                         .map(this::held)
+                        .map(aims::aim)
                         .toList()
-                : kindsOf(shares(system, nodes));
+                : kindsOf(shares(system, aims));
         requireUse(Faults.names(chosen));
         return Chosen.of(FaultPlan.each(chosen, interval.plus(TO_BE_SERVED), seed), chosen);
     }
@@ -222,12 +233,7 @@ public record FaultWords(
 
     private static List<Scheduled> read(Path file, SystemUnderTest system, int nodes, Duration timeLimit) {
         try {
-            return ScheduleFile.read(
-                    file,
-                    Faults.available(system),
-                    IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList(),
-                    system,
-                    timeLimit);
+            return ScheduleFile.read(file, Faults.available(system), names(nodes), system, timeLimit);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--schedule: " + e.getMessage(), e);
         }
@@ -245,12 +251,12 @@ public record FaultWords(
         }
     }
 
-    private List<Share> shares(SystemUnderTest system, int nodes) {
+    private List<Share> shares(SystemUnderTest system, TargetWords aims) {
         Map<String, Share> shares = new LinkedHashMap<>();
         for (String word : kinds) {
             String[] parts = word.split("=", 2);
             int weight = parts.length == 1 ? 1 : weight(parts[0], parts[1]);
-            shares.putIfAbsent(parts[0], share(parts[0], weight, system, nodes));
+            shares.putIfAbsent(parts[0], share(parts[0], weight, system, aims));
         }
         limits.forEach((name, most) -> {
             Share share = shares.get(name);
@@ -266,12 +272,12 @@ public record FaultWords(
     }
 
     /** A word with {@code +} means overlapping faults, unless one kind has that name, as {@code partition+kill} does. */
-    private Share share(String word, int weight, SystemUnderTest system, int nodes) {
+    private Share share(String word, int weight, SystemUnderTest system, TargetWords aims) {
         String[] parts = word.split("\\+", -1);
         if (parts.length == 1
-                || (word.matches("[^:]*(:[^+]*)?")
-                        && Faults.find(word.split(":")[0]).isPresent())) {
-            FaultKind kind = kind(word, system, nodes);
+                || (word.matches("[^:@]*([:@][^+]*)?")
+                        && Faults.find(word.split("[:@]", -1)[0]).isPresent())) {
+            FaultKind kind = aimed(word, system, aims);
             return new Share(kind, weight, most(kind));
         }
         if (parts.length > FaultPlan.OVERLAP_MAX) {
@@ -279,13 +285,19 @@ public record FaultWords(
                     "--faults: + joins at most " + FaultPlan.OVERLAP_MAX + " faults, not " + parts.length);
         }
         List<FaultKind> joined =
-                Stream.of(parts).map(part -> kind(part, system, nodes)).toList();
+                Stream.of(parts).map(part -> aimed(part, system, aims)).toList();
         try {
             return Share.overlapping(
                     joined, weight, joined.stream().mapToInt(this::most).min().orElseThrow());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--faults: " + word + ": " + e.getMessage(), e);
         }
+    }
+
+    private FaultKind aimed(String word, SystemUnderTest system, TargetWords aims) {
+        String[] parts = word.split("@", 2);
+        FaultKind kind = kind(parts[0], system, aims.nodes().size());
+        return parts.length == 1 ? aims.aim(kind) : aims.aim(kind, parts[1]);
     }
 
     /** The kind for {@code disk}, or for {@code disk:lose} the kind restricted to that shape. */
@@ -364,18 +376,5 @@ public record FaultWords(
         }
         throw new IllegalArgumentException(
                 "--faults: the weight of " + name + " must be 1 to " + Share.WEIGHT_MAX + ", not " + text);
-    }
-
-    private List<Target> chosenTargets() {
-        Map<String, Target> known = Words.byName(List.of(Target.values()), Target::word);
-        List<Target> chosen = targets.stream()
-                .map(word -> Words.lookUp("--targets", "target", word, known))
-                .distinct()
-                .toList();
-        if (chosen.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--targets: name at least one (" + String.join(", ", known.keySet()) + ")");
-        }
-        return chosen;
     }
 }

@@ -2,6 +2,7 @@ package dev.faultline.harness.run.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Injection;
@@ -254,7 +255,7 @@ class OverlapTest {
 
     @Test
     void the_executed_schedule_keeps_an_overlap_that_is_shorter_than_the_injection_took() {
-        ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder));
+        ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder), Topology.NONE);
         int first = schedule.begins(isolate("n1"), 0, Duration.ofSeconds(5));
         schedule.begins(isolate("n2"), Duration.ofSeconds(6).toNanos(), Duration.ofSeconds(5));
         schedule.ends(first, Duration.ofSeconds(5).toNanos());
@@ -266,7 +267,7 @@ class OverlapTest {
     void the_executed_schedule_has_the_steps_in_their_order_however_long_each_injection_took() {
         for (int seed = 0; seed < 20; seed++) {
             Dice dice = new Seed(seed).dice();
-            ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder));
+            ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder), Topology.NONE);
             Map<Integer, Long> inEffectSince = new TreeMap<>();
             List<Integer> steps = new ArrayList<>();
             long now = 0;

@@ -177,7 +177,7 @@ public record Guarantees(
         }
         List<String> others = new ArrayList<>(Faults.namesOn(system, Faults.available(system)));
         others.removeIf(name -> name.contains("+")); // A hunt combines faults itself.
-        others.removeIf(name -> words.stream().anyMatch(word -> word.split(":", 2)[0].equals(name)));
+        others.removeIf(name -> words.stream().anyMatch(word -> word.split("[:@]", 2)[0].equals(name)));
         if (!others.isEmpty()) {
             leftOut.add("faults that were not selected (add them with --faults): " + String.join(", ", others));
         }

@@ -65,8 +65,9 @@ public record Scope(
     public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
         /** Whether a fault that a run recorded with this kind and shape is one of these. */
         boolean covers(String recordedKind, String shape) {
+            String unaimed = word.split("@", 2)[0];
             return List.of(recordedKind.split("\\+", -1)).contains(kind.name())
-                    && (!word.contains(":") || recordedKind.contains("+") || word.endsWith(":" + shape));
+                    && (!unaimed.contains(":") || recordedKind.contains("+") || unaimed.endsWith(":" + shape));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
 import dev.faultline.harness.time.Dice;
@@ -45,10 +46,26 @@ final class DnsKind extends TierKind {
 
     /** Without groups, one node loses the names of all others. */
     @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        // No node looks up an entry's name, so there the entry's own lookups are hit.
+        Calls calls = callsAt(site, false);
+        return draw(shape, calls.ofClients() ? Links.oneWay(site.targets(), site.nodes()) : calls.links(), dice);
+    }
+
+    @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         SortedSet<Link> links = calls().isEmpty()
                 ? Links.oneWay(List.of(targets.first()), nodes)
                 : drawLinks(calls(), targets, nodes, dice).links();
+        return draw(shape, links, dice);
+    }
+
+    private static Fault draw(String shape, SortedSet<Link> links, Dice dice) {
         return new DnsFault(links, shape.equals("fail") ? 0 : dice.oneOf(List.of(1000, 2000)));
     }
 

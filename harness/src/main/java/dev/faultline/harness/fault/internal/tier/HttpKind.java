@@ -5,6 +5,7 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Fields;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.time.Dice;
 import java.util.List;
@@ -48,11 +49,25 @@ final class HttpKind extends TierKind {
 
     /** Only the entry is likely to speak HTTP to the groups that it calls; later tiers call databases. */
     @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        return draw(shape, callsAt(site, shape.endsWith(CLIENT)), dice);
+    }
+
+    @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         List<SortedSet<Link>> fromEntry = calls().stream()
                 .filter(links -> links.stream().map(Link::from).anyMatch(topology.entry()::contains))
                 .toList();
         Calls calls = shape.endsWith(CLIENT) ? drawClients(targets, nodes) : drawLinks(fromEntry, targets, nodes, dice);
+        return draw(shape, calls, dice);
+    }
+
+    private static Fault draw(String shape, Calls calls, Dice dice) {
         Selection selection = Selection.draw(dice);
         return shape.startsWith("status")
                 ? new HttpFault(calls, selection, "/", dice.oneOf(List.of(500, 502, 503, 504, 429)), 0)

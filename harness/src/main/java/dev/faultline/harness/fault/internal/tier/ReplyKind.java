@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.time.Dice;
 import java.util.List;
 import java.util.SortedSet;
@@ -36,6 +37,16 @@ final class ReplyKind extends TierKind {
     @Override
     public List<List<String>> shapes() {
         return List.of(calls().isEmpty() ? List.of(CLIENT) : List.of(CLIENT, LINK));
+    }
+
+    @Override
+    public boolean actsOnLinks() {
+        return true;
+    }
+
+    @Override
+    public Fault draw(String shape, Site site, Dice dice) {
+        return new LostReplies(callsAt(site, shape.equals(CLIENT)), Selection.draw(dice));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
@@ -70,6 +71,13 @@ final class ScaleKind extends TierKind {
     @Override
     public boolean possibleOn(SystemUnderTest system) {
         return super.possibleOn(system) && !replicas(system).isEmpty();
+    }
+
+    @Override
+    public Optional<String> obstacleIn(Topology.Group group) {
+        return group.nodes().stream().anyMatch(replicas::contains)
+                ? Optional.empty()
+                : Optional.of("the group " + group.name() + " has no service with replicas");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.harness.fault.internal.tier;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.Site;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -28,6 +29,18 @@ abstract class TierKind implements FaultKind {
     @Override
     public boolean possibleOn(SystemUnderTest system) {
         return system.needs().contains(Capability.CONTAINER_IMAGES);
+    }
+
+    @Override
+    public boolean knowsGroups() {
+        return true;
+    }
+
+    /** The requests that reach a named target. Traffic inside its group is left alone if another group calls it. */
+    Calls callsAt(Site site, boolean clientShape) {
+        Set<Link> links = site.linksUnless(clientShape);
+        List<Link> declared = calls().stream().flatMap(Set::stream).filter(links::contains).toList();
+        return links.isEmpty() ? Calls.ofClients(site.targets()) : Calls.on(declared.isEmpty() ? links : declared);
     }
 
     /** For each group and each group that it calls, the links between them. */

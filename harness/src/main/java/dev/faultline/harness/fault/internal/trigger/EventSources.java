@@ -1,17 +1,19 @@
 package dev.faultline.harness.fault.internal.trigger;
 
 import dev.faultline.harness.cluster.Cluster;
-import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.system.HasLeader;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Follows the logs and the leader of a cluster for the triggers. */
 final class EventSources implements AutoCloseable {
@@ -23,15 +25,19 @@ final class EventSources implements AutoCloseable {
 
     final Timers timers;
     final NodeControl control;
+    final Topology topology;
     private final Field field;
     private final ShellControl shells;
     private final List<Runnable> followed = new CopyOnWriteArrayList<>();
-    private volatile @Nullable String leader;
-    private @Nullable String lastLeader;
+    private volatile List<String> leaders = List.of();
+
+    /** The last known leader of each group; the key is empty in a system without groups. */
+    private final Map<Optional<Topology.Group>, String> lastLeaders = new HashMap<>();
 
     EventSources(Field field, int triggers) {
         Cluster cluster = field.cluster();
         this.field = field;
+        this.topology = field.system().topology(cluster.names());
         this.timers = new Timers(cluster.virtualTime(), cluster.nodes().size() + triggers + 1);
         this.shells = new ShellControl(field);
         this.control = cluster instanceof NodeControl own ? own : shells;
@@ -56,27 +62,25 @@ final class EventSources implements AutoCloseable {
                 && entries.stream().anyMatch(entry -> entry.kind().equals("kill"))) {
             shells.prepareFreezing(timers);
         }
-        if (field.system() instanceof HasLeader system) {
+        if (field.system() instanceof HasLeader) {
             Duration real = entries.stream().anyMatch(Scheduled::needsLeader) ? POLL : RARE_POLL;
-            timers.repeat(cluster.virtualTime().isPresent() ? SIMULATED_POLL : real, () -> poll(system, elected));
+            timers.repeat(cluster.virtualTime().isPresent() ? SIMULATED_POLL : real, () -> poll(elected));
         }
     }
 
-    private void poll(HasLeader system, Consumer<String> elected) {
-        String now = system.leader(field.cluster()).map(Node::name).orElse(null);
-        leader = now;
-        if (now != null && !now.equals(lastLeader)) {
-            if (lastLeader != null) {
+    private void poll(Consumer<String> elected) {
+        leaders = field.leaders(topology);
+        for (String now : leaders) {
+            String last = lastLeaders.put(topology.groupOf(now), now);
+            if (last != null && !last.equals(now)) {
                 elected.accept(now);
             }
-            lastLeader = now;
         }
     }
 
-    /** The leader at the last poll; null if there was none. */
-    @Nullable
-    String leader() {
-        return leader;
+    /** The leaders at the last poll. */
+    List<String> leaders() {
+        return leaders;
     }
 
     @Override

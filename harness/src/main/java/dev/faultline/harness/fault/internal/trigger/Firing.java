@@ -15,7 +15,7 @@ public final class Firing {
     private final Scheduled entry;
     private final int source;
     private final Occurrence cause;
-    private final @Nullable String leader;
+    private final List<String> leaders;
     private final List<Runnable> thaws = new ArrayList<>();
     private Optional<Long> frozenAt = Optional.empty();
 
@@ -27,11 +27,11 @@ public final class Firing {
      */
     record Occurrence(long at, String description, @Nullable String logger) {}
 
-    Firing(Scheduled entry, int source, Occurrence cause, @Nullable String leader) {
+    Firing(Scheduled entry, int source, Occurrence cause, List<String> leaders) {
         this.entry = entry;
         this.source = source;
         this.cause = cause;
-        this.leader = leader;
+        this.leaders = leaders;
     }
 
     /** The fault with its nodes and the time at which it was due. A repetition has a number after those of the schedule. */
@@ -44,9 +44,9 @@ public final class Firing {
         return source;
     }
 
-    /** The last known leader when it fired. */
-    public @Nullable String leader() {
-        return leader;
+    /** The last known leaders when it fired. */
+    public List<String> leaders() {
+        return leaders;
     }
 
     /** When its targets were frozen, to be killed as soon as the fault thread is free; empty if they were not. */

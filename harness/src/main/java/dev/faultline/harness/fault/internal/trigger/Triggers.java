@@ -90,7 +90,7 @@ public final class Triggers implements AutoCloseable {
                         .matcher(line)
                         .find()
                 && log.node()
-                        .map(name -> roles(sources.leader(), null).includes(name, node))
+                        .map(name -> roles(sources.leaders(), null).includes(name, node))
                         .orElse(true);
     }
 
@@ -139,15 +139,15 @@ public final class Triggers implements AutoCloseable {
 
     /** Chooses the nodes. If that fails, or the fault conflicts with another, the entry waits for the next event. */
     private synchronized Optional<Firing> choose(TriggeredEntry each, Occurrence cause, long due) {
-        String leader = sources.leader();
+        List<String> leaders = sources.leaders();
         String obstacle;
         try {
-            Fault fault = each.entry.resolve(roles(leader, cause.logger()));
+            Fault fault = each.entry.resolve(roles(leaders, cause.logger()));
             obstacle = conflict(fault).orElse(null);
             if (obstacle == null) {
                 int number = each.fired++ == 0 ? each.entry.number() : ++lastNumber;
                 Scheduled entry = new Scheduled(number, fault, Duration.ofNanos(due), each.entry.hold());
-                each.firing = new Firing(entry, each.entry.number(), cause, leader);
+                each.firing = new Firing(entry, each.entry.number(), cause, leaders);
                 each.state = State.FIRED;
                 return Optional.of(each.firing);
             }
@@ -177,13 +177,14 @@ public final class Triggers implements AutoCloseable {
     }
 
     /** The roles of the nodes at this moment. */
-    public synchronized NodeRoles roles(@Nullable String leader, @Nullable String logger) {
+    public synchronized NodeRoles roles(List<String> leaders, @Nullable String logger) {
         return new NodeRoles(
                 field.cluster().names(),
-                leader,
+                null,
                 logger,
                 targets,
-                active.get().stream().flatMap(fault -> fault.targets().stream()).collect(Collectors.toSet()));
+                active.get().stream().flatMap(fault -> fault.targets().stream()).collect(Collectors.toSet()))
+                .among(sources.topology, leaders);
     }
 
     /** The faults whose trigger has fired and that the fault thread has not taken yet. */

@@ -125,7 +125,9 @@ public final class TestOptions {
             names = "--targets",
             defaultValue = "one,minority,majority,all,leader",
             paramLabel = "TARGET,...",
-            description = "Which nodes a fault may affect. Default: ${DEFAULT-VALUE}.")
+            description = "Which nodes a fault may affect. A target may also be a service, a group, a part of one"
+                    + " (db:leader), a zone (zone:a) or links (app/db). To aim one kind, write it as kill@app in"
+                    + " --faults. Default: ${DEFAULT-VALUE}.")
     String targets = "one,minority,majority,all,leader";
 
     @CommandLine.Option(
