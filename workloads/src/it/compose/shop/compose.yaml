@@ -29,3 +29,22 @@ services:
   rs-init:
     image: faultline/shop-app
     command: [python3, /app/setup.py, "mongo1:27017", "mongo2:27017", "mongo3:27017"]
+x-faultline:
+  entry: lb
+  groups:
+    lb: {calls: [app]}
+    app: {nodes: [app1, app2], quorum: 1, calls: [db]}
+    db: {nodes: [mongo1, mongo2, mongo3], leader: [bash, /is-primary.sh], data: /data}
+  once: {service: rs-init}
+  client:
+    probe: GET /health
+    set:
+      add: 'POST /orders {"id": {value}}'
+      read: GET /orders
+    bank:
+      open: PUT /accounts {balances}
+      read: GET /accounts
+      transfer:
+        request: 'POST /transfers {"from": {from}, "to": {to}, "amount": {amount}}'
+        headers: {Idempotency-Key: "{id}"}
+        rejected: 409
