@@ -4,6 +4,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,12 +15,13 @@ final class FaultLines {
 
     private FaultLines() {}
 
-    static void print(FaultsRecord faults, Progress progress) {
+    static void print(FaultsRecord stored, ServiceNames names, Progress progress) {
+        FaultsRecord faults = names.in(stored);
         int omitted = 0;
         for (int i = 0; i < faults.faults().size(); i++) {
             Window window = faults.faults().get(i);
             if (i < LISTED || !isProved(window) || window.healEnd() == null) {
-                print(window, progress);
+                print(window, names, progress);
             } else {
                 omitted++;
             }
@@ -33,7 +35,7 @@ final class FaultLines {
         return window.proof() != null && window.proof().proved();
     }
 
-    private static void print(Window window, Progress progress) {
+    private static void print(Window window, ServiceNames names, Progress progress) {
         Proof proof = window.proof();
         long held = (window.healEnd() == null ? window.injectStart() : window.healEnd()) - window.injectStart();
         String proved = isProved(window) ? "proved" : proof != null && proof.prevented() ? "prevented" : "NOT PROVED";
@@ -44,7 +46,7 @@ final class FaultLines {
         }
         Segment first = window.timeline().get(0);
         if (first.faults().size() > 1) {
-            progress.note(overlap(window, first));
+            progress.note(names.in(overlap(window, first)));
         }
         if (!window.drift().isEmpty()) {
             progress.note("deviation from the plan: " + window.drift());

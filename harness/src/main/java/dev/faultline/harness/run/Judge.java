@@ -39,6 +39,7 @@ import dev.faultline.harness.run.judge.Earlier;
 import dev.faultline.harness.run.judge.Ending;
 import dev.faultline.harness.run.judge.HistoryWindow;
 import dev.faultline.harness.run.judge.Logs;
+import dev.faultline.harness.run.judge.NamedVerdict;
 import dev.faultline.harness.run.judge.Narrowing;
 import dev.faultline.harness.run.judge.ReplayScript;
 import dev.faultline.harness.run.judge.ReplicaVerdict;
@@ -58,6 +59,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -145,7 +147,9 @@ public final class Judge {
                 differing.map(replicas -> replicas.against(byFigures)).orElse(byFigures);
         Judgement judgement = objectives.outcomes().isEmpty() ? checked : checked.with(objectives.finding());
         long millis = (clock.nanos() - began) / 1_000_000;
-        VerdictRecord verdict = ending.tell(record(judgement, history, earlier, faults, millis));
+        ServiceNames names = new ServiceNames(test.topology());
+        VerdictRecord verdict = NamedVerdict.of(
+                ending.tell(record(judgement, history, earlier, names.withLeaders(faults), millis)), names, history);
         Json.write(folder.verdict(), verdict);
         Json.write(folder.metrics(), measured.with(objectives.outcomes()));
         write(folder.results(), ResultsEdn.print(verdict) + "\n");

@@ -5,6 +5,7 @@ import dev.faultline.harness.client.Clients;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
@@ -31,6 +32,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.MountsFileSystems;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.Origin;
@@ -59,6 +61,7 @@ public final class Runner {
     private final Provider provider;
     private final RunFolder folder;
     private final Progress progress;
+    private ServiceNames names = new ServiceNames(Topology.NONE);
     private final ClientLevels levels;
     private final Connections connections;
     private final Clock clock;
@@ -126,7 +129,8 @@ public final class Runner {
                         test.system().ports());
         PacketCapture capture = new PacketCapture(cluster, clock);
         try {
-            progress.step("cluster", String.join(" ", cluster.names()) + " " + cluster.standing(), since(began));
+            names = new ServiceNames(test.system().topology(cluster.names()));
+            progress.step("cluster", names.of(cluster.names()) + " " + cluster.standing(), since(began));
             if (test.capture()) {
                 capture.start();
             }
@@ -315,7 +319,7 @@ public final class Runner {
                 recorder.count(Outcome.OK),
                 recorder.count(Outcome.FAIL),
                 recorder.count(Outcome.INFO),
-                faults.inForce()));
+                names.in(faults.inForce())));
         boolean stop = stopped;
         if (stop && !stopping) {
             faults.hurry();
@@ -325,7 +329,7 @@ public final class Runner {
     }
 
     private void tell(FaultsRecord faults) {
-        FaultLines.print(faults, progress);
+        FaultLines.print(faults, names, progress);
         FaultsRecord.Recovery recovery = faults.recovery();
         if (recovery != null && recovery.recoveredAt() != null) {
             long took = (recovery.recoveredAt() - recovery.healedAt()) / 1_000_000;
@@ -346,7 +350,7 @@ public final class Runner {
         collectLogs(cluster);
         if (leaveRunning) {
             cluster.nodes()
-                    .forEach(node -> progress.step("left", node + ": " + cluster.shellCommand(node), since(began)));
+                    .forEach(node -> progress.step("left", names.of(node.name()) + ": " + cluster.shellCommand(node), since(began)));
             progress.step("left", "the containers keep running until the next run on Docker", since(began));
             return;
         }

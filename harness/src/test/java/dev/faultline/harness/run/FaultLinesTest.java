@@ -2,9 +2,11 @@ package dev.faultline.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +18,7 @@ class FaultLinesTest {
     private static String printed(List<Window> faults) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        FaultLines.print(new FaultsRecord(faults, null, List.of()), console);
+        FaultLines.print(new FaultsRecord(faults, null, List.of()), new ServiceNames(Topology.NONE), console);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

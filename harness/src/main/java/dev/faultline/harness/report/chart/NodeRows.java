@@ -46,7 +46,7 @@ final class NodeRows {
                     faults.stream().filter(f -> hit(f, node)).limit(most).toList();
             int[] lines = lines(hits);
             html.open("div", "class", "row ch nd").open("span");
-            html.leaf("b", Shown.cut(node, 10), "data-em", "" + number, "class", number == emphasised ? "em" : "");
+            html.leaf("b", run.name(node, 10), "data-em", "" + number, "class", number == emphasised ? "em" : "");
             html.close().open("div", track(IntStream.of(lines).max().orElse(0)));
             answered(html, node);
             roles(html, node, MOST_ROLE_MARKS / Math.min(MOST_NODES, nodes.size()));

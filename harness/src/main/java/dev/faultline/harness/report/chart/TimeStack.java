@@ -202,7 +202,7 @@ public final class TimeStack {
                 .findFirst()
                 .orElse("");
         if (nodes.size() <= MOST_NAMED && last < axis.cellsEnd() * 2 / 3) {
-            String words = "only on " + String.join(" ", nodes) + inside;
+            String words = "only on " + run.names().of(List.copyOf(nodes)) + inside;
             html.leaf("span", Shown.cut(words, 60), "class", "at note wide", "style", TimeAxis.at(last));
         }
     }

@@ -2,7 +2,7 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,9 +16,11 @@ final class DatagramMatrix {
 
     private final FaultsRecord.Window fault;
     private final Map<?, ?> datagrams;
+    private final RunData run;
 
     /** @param datagrams from {@code "n1->n2"} to {@code {before: [arrived, sent], during: [...], after: [...]}} */
-    DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams) {
+    DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, RunData run) {
+        this.run = run;
         this.fault = fault;
         this.datagrams = datagrams;
     }
@@ -43,10 +45,10 @@ final class DatagramMatrix {
                 .open("thead")
                 .open("tr")
                 .leaf("th", "from \\ to");
-        nodes.forEach(to -> html.leaf("th", Shown.cut(to, 20)));
+        nodes.forEach(to -> html.leaf("th", run.name(to, 20)));
         html.close().close().open("tbody");
         for (String from : nodes) {
-            html.open("tr").leaf("th", Shown.cut(from, 20) + " →");
+            html.open("tr").leaf("th", run.name(from, 20) + " →");
             for (String to : nodes) {
                 cell(html, from, to, phase);
             }

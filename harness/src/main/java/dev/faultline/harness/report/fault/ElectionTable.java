@@ -82,14 +82,14 @@ final class ElectionTable {
         html.close();
     }
 
-    private static String node(@Nullable String node) {
-        return node == null ? Figures.DASH : Shown.cut(node, NODE_CHARS);
+    private String node(@Nullable String node) {
+        return node == null ? Figures.DASH : run.name(node, NODE_CHARS);
     }
 
-    private static String after(@Nullable Long nanos, @Nullable String by) {
+    private String after(@Nullable Long nanos, @Nullable String by) {
         return nanos == null
                 ? "not seen"
-                : Figures.duration(nanos) + (by == null ? "" : ", by " + Shown.cut(by, NODE_CHARS));
+                : Figures.duration(nanos) + (by == null ? "" : ", by " + run.name(by, NODE_CHARS));
     }
 
     /** An older version stored only how many operations were served. */

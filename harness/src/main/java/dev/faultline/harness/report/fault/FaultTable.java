@@ -65,8 +65,8 @@ public final class FaultTable {
                     "class",
                     "q small");
         }
-        new SegmentTable(faults).draw(html);
-        new Measurements(faults).draw(html);
+        new SegmentTable(faults, run.names()).draw(html);
+        new Measurements(faults, run).draw(html);
         html.close();
     }
 
@@ -108,8 +108,8 @@ public final class FaultTable {
         html.close();
     }
 
-    private static String who(FaultsRecord.Window fault) {
-        String leaders = fault.leaders().isEmpty() ? "" : ", leader " + String.join(" ", fault.leaders());
+    private String who(FaultsRecord.Window fault) {
+        String leaders = fault.leaders().isEmpty() ? "" : ", leader " + run.names().of(fault.leaders());
         return Shown.cut(fault.kind() + ", " + fault.shape() + leaders, 120);
     }
 

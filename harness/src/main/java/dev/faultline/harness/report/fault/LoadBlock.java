@@ -64,7 +64,7 @@ public final class LoadBlock {
                 .close()
                 .open("tbody");
         load.done().entrySet().stream().limit(MOST_NODES).forEach(each -> {
-            html.open("tr").leaf("td", Shown.cut(each.getKey(), NODE_CHARS));
+            html.open("tr").leaf("td", run.name(each.getKey(), NODE_CHARS));
             html.leaf("td", Figures.ratio(each.getValue(), all), "class", "n").open("td", "aria-hidden", "true");
             double share = most == 0 ? 0 : 100.0 * each.getValue() / most;
             html.leaf("i", "", "style", "width:" + Figures.percent(share))
@@ -107,7 +107,7 @@ public final class LoadBlock {
                 .findFirst()
                 .orElse(taken.fault());
         html.open("tr").leaf("td", Shown.cut(title, 100), "data-l", "fault");
-        html.leaf("td", Shown.cut(taken.node(), NODE_CHARS), "data-l", "node");
+        html.leaf("td", run.name(taken.node(), NODE_CHARS), "data-l", "node");
         html.leaf(
                 "td",
                 taken.tasks() == 0 ? Figures.DASH : Figures.count(taken.tasks()),

@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.KeyValues;
+import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,10 @@ final class Measurements {
     private static final int MOST_CELLS = 1200;
 
     private final List<FaultSpan> faults;
+    private final RunData run;
 
-    Measurements(List<FaultSpan> faults) {
+    Measurements(List<FaultSpan> faults, RunData run) {
+        this.run = run;
         this.faults = faults;
     }
 
@@ -41,7 +44,7 @@ final class Measurements {
             open(html, span, proof, !span.proved() || (!unfolded && !datagrams.isEmpty()));
             unfolded |= !datagrams.isEmpty();
             if (!datagrams.isEmpty()) {
-                new DatagramMatrix(span.fault(), datagrams).draw(html);
+                new DatagramMatrix(span.fault(), datagrams, run).draw(html);
             }
             others(html, proof.measurements());
             html.close().close();
@@ -63,11 +66,11 @@ final class Measurements {
         html.close().open("div");
     }
 
-    private static void others(Html html, Map<String, Object> measurements) {
+    private void others(Html html, Map<String, Object> measurements) {
         KeyValues values = new KeyValues();
         measurements.forEach((name, value) -> {
             if (!name.equals("datagrams")) {
-                values.add(name, String.valueOf(value));
+                values.add(run.names().in(name), String.valueOf(value));
             }
         });
         values.draw(html);

@@ -159,7 +159,7 @@ public final class RecoveryBlock {
         return nanos == null ? otherwise : Figures.duration(nanos);
     }
 
-    private static String leader(@Nullable Failover failover) {
+    private String leader(@Nullable Failover failover) {
         if (failover == null) {
             return NOT_MEASURED;
         }
@@ -168,7 +168,7 @@ public final class RecoveryBlock {
         }
         return failover.nanos() == null
                 ? "not seen"
-                : Figures.duration(failover.nanos()) + ", " + Shown.cut(String.valueOf(failover.leader()), 20);
+                : Figures.duration(failover.nanos()) + ", " + run.name(String.valueOf(failover.leader()), 20);
     }
 
     public static String recovered(Recovered recovered) {

@@ -6,6 +6,7 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 
 /** Which faults were active at the same time, and which nodes they left in a majority. */
@@ -14,8 +15,10 @@ final class SegmentTable {
     private static final List<String> COLUMNS = List.of("time (s)", "active faults", "connected majority");
 
     private final List<Segment> overlaps;
+    private final ServiceNames names;
 
-    SegmentTable(List<FaultSpan> faults) {
+    SegmentTable(List<FaultSpan> faults, ServiceNames names) {
+        this.names = names;
         this.overlaps = Episode.of(faults.stream().map(FaultSpan::fault).toList()).stream()
                 .flatMap(episode -> episode.segments().stream())
                 .filter(segment -> segment.faults().size() > 1)
@@ -42,9 +45,9 @@ final class SegmentTable {
                 "q small");
     }
 
-    private static void row(Html html, Segment segment) {
+    private void row(Html html, Segment segment) {
         String end = segment.to() == null ? "not healed" : Figures.moment(segment.end());
-        String majority = segment.majority().isEmpty() ? "none" : String.join(" ", segment.majority());
+        String majority = segment.majority().isEmpty() ? "none" : names.of(segment.majority());
         html.open("tr")
                 .leaf("td", Figures.moment(segment.from()) + " – " + end, "class", "n left", "data-l", COLUMNS.get(0))
                 .leaf("td", Shown.cut(String.join(" + ", segment.faults()), 80), "data-l", COLUMNS.get(1))

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.fault;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -107,7 +108,7 @@ final class SidesTable {
 
     private void side(Html html, FaultSpan fault, Side side) {
         html.open("tbody").open("tr").open("th", "colspan", "5", "scope", "rowgroup");
-        html.leaf("b", Shown.cut(String.join(" ", side.nodes()), NODES_CHARS));
+        html.leaf("b", Shown.cut(run.names().of(side.nodes()), NODES_CHARS));
         html.text(", " + size(side));
         if (side.uptime().totalNanos() > 0) {
             html.text(", " + Figures.percent(side.uptime()) + " available");
@@ -164,8 +165,17 @@ final class SidesTable {
     }
 
     private String size(Side side) {
-        int all = run.nodes().size();
+        Topology topology = run.test().topology();
+        List<String> peers = topology.groups().stream()
+                .map(Topology.Group::nodes)
+                .filter(group -> group.containsAll(side.nodes()))
+                .findFirst()
+                .orElse(topology.groups().isEmpty() ? run.nodes() : List.of());
+        int all = peers.size();
         int here = side.nodes().size();
+        if (!topology.groups().isEmpty() && here >= all) {
+            return here == all ? "a whole group" : "nodes of several groups";
+        }
         return 2 * here > all ? "the majority" : 2 * here == all ? "half of the nodes" : "a minority";
     }
 

@@ -119,6 +119,9 @@ final class DetailsBlock {
                 html,
                 Figures.count(run.nodes().size(), "node", "nodes"),
                 run.observed().hasSamples() ? "resource usage of each node" : "resource usage was not measured");
+        if (!run.test().topology().members().isEmpty()) {
+            new NodeTable(run).services(html);
+        }
         if (run.observed().hasSamples()) {
             new NodeTable(run).draw(html);
         }
@@ -136,7 +139,7 @@ final class DetailsBlock {
                 .add("system", test.system())
                 .add("workload", test.workload())
                 .add("provider", test.provider())
-                .add("nodes", String.join(" ", test.nodes()))
+                .add("nodes", run.names().of(test.nodes()))
                 .add("concurrency", test.concurrency())
                 .add("rate, op/s", test.rate())
                 .add("time limit, s", test.timeLimitSeconds())

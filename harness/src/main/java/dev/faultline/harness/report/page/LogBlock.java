@@ -69,11 +69,11 @@ final class LogBlock {
         return run.faults().faults().isEmpty() ? "Logs" : "Logs around the faults";
     }
 
-    private static void filter(Html html, List<LogLine> lines) {
+    private void filter(Html html, List<LogLine> lines) {
         TreeSet<String> nodes = new TreeSet<>();
         lines.stream().filter(l -> !l.fromHarness()).forEach(l -> nodes.add(l.source()));
         html.open("div", "class", "tools").leaf("span", "Filter by node:");
-        nodes.forEach(n -> html.leaf("button", Shown.cut(n, 20), "data-node", n, "aria-pressed", "false"));
+        nodes.forEach(n -> html.leaf("button", run.name(n, 20), "data-node", n, "aria-pressed", "false"));
         html.leaf("span", "Faultline's own lines are always shown.", "class", "q")
                 .close();
     }
@@ -105,7 +105,7 @@ final class LogBlock {
         if (violation != null) {
             html.leaf("span", Figures.moment(line.at() - violation));
         }
-        html.leaf("span", Shown.cut(line.source(), 12))
+        html.leaf("span", run.name(line.source(), 12))
                 .leaf("span", Shown.cut(line.text(), LINE_CHARS))
                 .close();
     }

@@ -123,7 +123,7 @@ final class Missing {
         run.verdict().findings().stream()
                 .filter(found -> found.checker().equals(PROOF))
                 .flatMap(found -> found.details().get("causes") instanceof List<?> told ? told.stream() : null)
-                .map(String::valueOf)
+                .map(cause -> run.names().in(String.valueOf(cause)))
                 .forEach(this::told);
     }
 

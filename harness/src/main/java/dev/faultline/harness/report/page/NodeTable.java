@@ -1,12 +1,13 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Observed;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.NodeMetric;
 import java.util.List;
+import java.util.Objects;
 
 /** Every number that was sampled, as its mean and its greatest, by node. */
 final class NodeTable {
@@ -28,7 +29,7 @@ final class NodeTable {
                 .open("thead")
                 .open("tr")
                 .leaf("th", "metric");
-        nodes.forEach(n -> html.leaf("th", Shown.cut(n, 20), "class", "n"));
+        nodes.forEach(n -> html.leaf("th", run.name(n, 20), "class", "n"));
         html.close().close().open("tbody");
         for (NodeMetric metric : NodeMetric.values()) {
             html.open("tr")
@@ -44,6 +45,23 @@ final class NodeTable {
             html.leaf(
                     "p", "Showing " + Figures.ratio(nodes.size(), run.nodes().size()) + " nodes.", "class", "q small");
         }
+    }
+
+    /** Which service each node runs. The stored files use the names of the nodes. */
+    void services(Html html) {
+        Topology topology = run.test().topology();
+        html.open("div", "class", "scroll").open("table", "class", "nt").open("thead").open("tr");
+        List.of("service", "node", "group", "zone").forEach(column -> html.leaf("th", column));
+        html.close().close().open("tbody");
+        for (Topology.Member member : topology.members()) {
+            html.open("tr")
+                    .leaf("td", member.name())
+                    .leaf("td", member.node())
+                    .leaf("td", topology.groupOf(member.node()).map(Topology.Group::name).orElse(Figures.DASH))
+                    .leaf("td", Objects.requireNonNullElse(member.zone(), Figures.DASH))
+                    .close();
+        }
+        html.close().close().close();
     }
 
     private static String cell(NodeMetric metric, Observed.Points points) {

@@ -46,7 +46,7 @@ final class PageData {
         data.put("faults", bands);
         List<String> nodes = run.nodes()
                 .subList(0, Math.min(MetricRows.MOST_NODES, run.nodes().size()));
-        data.put("nodes", nodes.stream().map(n -> Shown.cut(n, 20)).toList());
+        data.put("nodes", nodes.stream().map(n -> run.name(n, 20)).toList());
         data.put("roles", nodes.stream().map(n -> roles(run, n, tally.axis)).toList());
         if (picture != null) {
             data.put("key", key(run, picture.witness(), picture.lanes()));
@@ -129,7 +129,7 @@ final class PageData {
         key.put("window", new double[] {lanes.from() / 1e9, (lanes.to() - lanes.from()) / 1e9});
         key.put(
                 "nodes",
-                lanes.lanes().stream().map(l -> Shown.cut(l.node(), 20)).toList());
+                lanes.lanes().stream().map(l -> run.name(l.node(), 20)).toList());
         key.put("ops", ops);
         return key;
     }

@@ -1,10 +1,12 @@
 package dev.faultline.harness.report.stored;
 
+import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -85,6 +87,15 @@ public record RunData(
 
     /** A file of the run, by its name in the folder. */
     public record StoredFile(String name, long bytes) {}
+
+    public ServiceNames names() {
+        return new ServiceNames(test.topology());
+    }
+
+    /** A node as the page calls it. A name that is no service's is cut after so many characters. */
+    public String name(String node, int chars) {
+        return test.topology().member(node).isPresent() ? names().of(node) : Shown.cut(node, chars);
+    }
 
     public boolean valid() {
         return verdict.verdict().equals("valid");

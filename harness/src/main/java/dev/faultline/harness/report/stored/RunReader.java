@@ -18,6 +18,7 @@ import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,8 @@ public final class RunReader {
     private RunData read() {
         TestRecord test = json(folder.test(), TestRecord.class, noTest());
         RunFolder shown = folder.shown();
-        FaultsRecord faults = json(shown.faults(), FaultsRecord.class, new FaultsRecord(List.of(), null, List.of()));
+        FaultsRecord faults = new ServiceNames(test.topology())
+                .in(json(shown.faults(), FaultsRecord.class, new FaultsRecord(List.of(), null, List.of())));
         VerdictRecord verdict = json(folder.verdict(), VerdictRecord.class, noVerdict());
         MetricsRecord metrics = Files.exists(folder.metrics())
                 ? json(folder.metrics(), MetricsRecord.class, MetricsRecord.none())

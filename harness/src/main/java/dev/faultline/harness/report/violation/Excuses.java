@@ -133,9 +133,9 @@ final class Excuses {
             }
         }
         return elsewhere == 0
-                ? "Process " + culprit.process() + " talked to " + Shown.cut(culprit.node(), 20)
+                ? "Process " + culprit.process() + " talked to " + run.name(culprit.node(), 20)
                         + " only, in all of its " + Figures.count(calls, "operation", "operations") + "."
                 : "Process " + culprit.process() + " also talked to other nodes; this answer came from "
-                        + Shown.cut(culprit.node(), 20) + ".";
+                        + run.name(culprit.node(), 20) + ".";
     }
 }

@@ -96,7 +96,7 @@ final class LaneChart {
                 .filter(l -> l.cut() == cut)
                 .map(KeyLanes.Lane::node)
                 .distinct()
-                .map(n -> Shown.cut(n, 20))
+                .map(n -> run.name(n, 20))
                 .collect(Collectors.joining(" "));
         String text = fault == null || lanes.lanes().stream().noneMatch(KeyLanes.Lane::cut)
                 ? ""
@@ -117,7 +117,7 @@ final class LaneChart {
                 .filter(c -> c.invokedAt() < lanes.to() && c.drawnUntil(run.timeoutNanos()) > lanes.from())
                 .toList();
         html.open("div", "class", lane.cut() ? "row lane cut" : "row lane").open("span");
-        html.leaf("b", Shown.cut(lane.node(), 10), "class", sameNode ? "again" : "")
+        html.leaf("b", run.name(lane.node(), 10), "class", sameNode ? "again" : "")
                 .text(" t" + lane.thread())
                 .close();
         html.open("div", "class", "tr");
@@ -175,7 +175,7 @@ final class LaneChart {
 
     private String sentence() {
         Call c = witness.culprit();
-        return "process " + c.process() + " on " + Shown.cut(c.node(), 20) + ": " + c.words() + ", "
+        return "process " + c.process() + " on " + run.name(c.node(), 20) + ": " + c.words() + ", "
                 + c.outcome().word() + ", "
                 + Figures.fineMoment(c.invokedAt()) + " – "
                 + Figures.fineMoment(c.drawnUntil(run.timeoutNanos())) + "\u00a0s. This result is impossible. Showing "

@@ -5,15 +5,18 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
+import dev.faultline.harness.report.stored.RunData;
 import java.util.List;
 
 /** The end of the longest order that fits, with the value after each operation, and the operation that does not fit after it. */
 final class OrderTable {
     private static final int ROWS = 10;
 
+    private final RunData run;
     private final Witness witness;
 
-    OrderTable(Witness witness) {
+    OrderTable(RunData run, Witness witness) {
+        this.run = run;
         this.witness = witness;
     }
 
@@ -89,7 +92,7 @@ final class OrderTable {
                     .text(" ");
         }
         html.text(call.words()).close();
-        html.leaf("td", "p" + call.process() + " on " + Shown.cut(call.node(), 20));
+        html.leaf("td", "p" + call.process() + " on " + run.name(call.node(), 20));
         String answered = call.outcome() == Outcome.OK
                 ? Figures.fineMoment(call.completedAt())
                 : call.outcome().word();

@@ -52,7 +52,7 @@ public final class ViolationBlock {
             steps(html, witness);
             new LaneChart(run, witness, drawn.lanes(), fault, faults).draw(html);
             html.open("div", "class", "two");
-            new OrderTable(witness).draw(html);
+            new OrderTable(run, witness).draw(html);
             new Excuses(run, witness, fault).draw(html);
             html.close();
             others(html, violations);
@@ -144,7 +144,7 @@ public final class ViolationBlock {
     private String prose(Witness witness, List<Call> steps, int i) {
         Call call = steps.get(i);
         StringBuilder text =
-                new StringBuilder("Process " + call.process() + " sent it to " + Shown.cut(call.node(), 20));
+                new StringBuilder("Process " + call.process() + " sent it to " + run.name(call.node(), 20));
         Call before = null;
         for (Call earlier : steps.subList(0, i)) {
             if (earlier.certainAt() <= call.invokedAt()

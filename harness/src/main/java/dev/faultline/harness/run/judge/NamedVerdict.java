@@ -1,0 +1,58 @@
+package dev.faultline.harness.run.judge;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.ServiceNames;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Puts service names into the sentences of a verdict, except where a word such as n1 may be the user's data or log text. */
+public final class NamedVerdict {
+    private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
+
+    /** These checkers quote log lines and error messages. */
+    private static final List<String> QUOTING = List.of("logs", "stats");
+
+    private NamedVerdict() {}
+
+    public static VerdictRecord of(VerdictRecord verdict, ServiceNames names, History history) {
+        if (names.topology().members().isEmpty() || hasDataLikeNodes(history)) {
+            return verdict;
+        }
+        List<String> quotes = verdict.findings().stream()
+                .filter(found -> QUOTING.contains(found.checker()) && !found.verdict().equals("valid"))
+                .map(Found::sentence)
+                .toList();
+        UnaryOperator<String> named = text -> quotes.stream().anyMatch(text::contains) ? text : names.in(text);
+        return new VerdictRecord(
+                verdict.verdict(),
+                named.apply(verdict.sentence()),
+                verdict.story().stream().map(named).toList(),
+                verdict.findings().stream()
+                        .map(found -> new Found(
+                                found.checker(), found.verdict(), named.apply(found.sentence()), found.details()))
+                        .toList(),
+                verdict.violations().stream()
+                        .map(each -> new Violation(
+                                each.key(),
+                                named.apply(each.sentence()),
+                                each.culprit(),
+                                each.core(),
+                                each.order(),
+                                each.deadEnd(),
+                                each.cited()))
+                        .toList(),
+                verdict.operations(),
+                verdict.checkMillis());
+    }
+
+    /** Checkers print keys and values without quotes. */
+    private static boolean hasDataLikeNodes(History history) {
+        return history.operations().stream()
+                .anyMatch(operation ->
+                        NODE.matcher(operation.argument() + " " + operation.result()).find());
+    }
+}
