@@ -45,6 +45,16 @@ public final class ComposeSystem {
         }
     }
 
+    /**
+     * The system in a Compose file, for a JUnit test. The file may refer to the variables of this process.
+     *
+     * @param file relative to the working directory, which under Maven is the module's directory
+     * @throws IllegalArgumentException with a one-line message that names the file, line, setting and allowed values
+     */
+    public static SystemUnderTest of(String file) {
+        return read(Path.of(file), file, System.getenv()).system();
+    }
+
     /** The guarantees that a file states for the {@code hunt} command. Call {@link #read} first: it validates the file. */
     public static StatedGuarantees guarantees(Path path, String word, Map<String, String> environment) {
         ComposeFile file = ComposeFile.read(Sources.of(path, word, environment), environment);

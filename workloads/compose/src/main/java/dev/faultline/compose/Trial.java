@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.clients.command.Command;
 import dev.faultline.clients.ClientKind;
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.compose.internal.Service;
@@ -47,6 +48,7 @@ record Trial(
             "password",
             "env",
             "workloads",
+            "client-restart",
             "port",
             "peer-ports",
             "once",
@@ -132,7 +134,17 @@ record Trial(
         } catch (IllegalArgumentException e) {
             throw client.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: ", ""));
         }
-        return section.get("workloads").map(known -> knowing(kind, known)).orElse(kind);
+        ClientKind restarted = section.get("client-restart", when -> restarting(kind, when)).orElse(kind);
+        return section.get("workloads").map(known -> knowing(restarted, known)).orElse(restarted);
+    }
+
+    private static ClientKind restarting(ClientKind kind, Setting when) {
+        if (!(kind.offered() instanceof Command program)) {
+            throw when.wrong("applies only to a client program");
+        }
+        return when.oneOf("after-info", "never").equals("never")
+                ? new ClientKind(kind.services(), program.withoutRestarts(), kind.options(), kind.actions())
+                : kind;
     }
 
     /** Those that {@code env} lists and that are set, in the shell or in {@code .env}. */

@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * Clients that are an external program, with one operating system process for each process of the history. The
- * program's environment contains {@code FAULTLINE_NODE} (the node's name), {@code FAULTLINE_TIMEOUT_MILLIS} (how long
+ * program's environment contains {@code FAULTLINE_WORKLOAD}, {@code FAULTLINE_NODE} (the node's name), {@code FAULTLINE_TIMEOUT_MILLIS} (how long
  * Faultline waits for a response) and each option of the run, such as {@code FAULTLINE_OPTION_ACCOUNTS}.
  */
 public final class Command implements TakesOperations {
@@ -26,6 +26,8 @@ public final class Command implements TakesOperations {
     private final Map<String, String> environment;
     private final SlowStarts starts = new SlowStarts();
     private final ValueKinds kinds = new ValueKinds();
+    private final KeptPrograms kept = new KeptPrograms();
+    private boolean restarts = true;
 
     /** @param folder the program's working directory */
     public Command(Path program, Function<Node, List<String>> arguments, Path folder) {
@@ -42,13 +44,27 @@ public final class Command implements TakesOperations {
         this.folder = folder;
     }
 
+    /** The same program, which keeps running after it has itself answered {@code info}. */
+    public Command withoutRestarts() {
+        Command command = new Command(program, arguments, folder, environment);
+        command.restarts = false;
+        return command;
+    }
+
     @Override
     public ClientProcess client(Node node, Options options, Duration timeout, Path log) throws IOException {
+        return client("", node, options, timeout, log);
+    }
+
+    @Override
+    public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log)
+            throws IOException {
         List<String> words = new ArrayList<>();
         words.add(program.toString());
         words.addAll(arguments.apply(node));
         ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile());
         builder.environment().putAll(environment);
+        builder.environment().put("FAULTLINE_WORKLOAD", workload);
         builder.environment().put("FAULTLINE_NODE", node.name());
         Optional.ofNullable(node.member())
                 .ifPresent(member -> builder.environment().put("FAULTLINE_SERVICE", member.service()));
@@ -56,6 +72,7 @@ public final class Command implements TakesOperations {
         options.all()
                 .forEach((name, value) -> builder.environment()
                         .put("FAULTLINE_OPTION_" + name.toUpperCase(Locale.ROOT).replace('-', '_'), value));
-        return new CommandClient(starts.of(builder, log, timeout), timeout, kinds);
+        CommandClient.Programs programs = starts.of(builder, log, timeout);
+        return new CommandClient(restarts ? programs : kept.of(programs, builder, log), timeout, kinds);
     }
 }

@@ -16,6 +16,7 @@ final class CommandClient implements ClientProcess {
     private final Programs programs;
     private final Duration timeout;
     private Program program;
+    private boolean passedOn;
 
     /** Where its programs come from and go to, one after the other. */
     interface Programs {
@@ -24,6 +25,11 @@ final class CommandClient implements ClientProcess {
 
         /** The first operation that one was ever sent has been answered in time. */
         default void cameUp() {}
+
+        /** Whether the next client takes over this program, which has just answered {@code info}. */
+        default boolean passOn(Program program) {
+            return false;
+        }
 
         default void end(Program program) {
             program.close();
@@ -55,7 +61,10 @@ final class CommandClient implements ClientProcess {
         if (first) {
             programs.cameUp();
         }
-        return kinds.understood(invocation.value(), OperationLine.completion(invocation, answer));
+        Completion completion = kinds.understood(invocation.value(), OperationLine.completion(invocation, answer));
+        // The next client may be opened before this one is closed, so the program is passed on now.
+        passedOn = completion.outcome() == Completion.Outcome.INFO && programs.passOn(program);
+        return completion;
     }
 
     /** One that ended while nothing was asked of it, or spoke unasked, is replaced. */
@@ -70,6 +79,8 @@ final class CommandClient implements ClientProcess {
 
     @Override
     public void close() {
-        programs.end(program);
+        if (!passedOn) {
+            programs.end(program);
+        }
     }
 }

@@ -67,6 +67,24 @@ class CommandClientTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_program_is_told_the_workload_and_survives_its_own_info_only_on_request(boolean kept) throws Exception {
+        String script = "read -r line; echo '{\"type\":\"info\",\"error\":\"first\"}'; read -r line;"
+                + " printf '{\"type\":\"ok\",\"value\":\"%s\"}\\n' \"$FAULTLINE_WORKLOAD\"; cat";
+        Command usual = new Command(Path.of("/bin/sh"), node -> List.of("-c", script), folder);
+        Command command = kept ? usual.withoutRestarts() : usual;
+        Options none = Options.resolve(List.of(), Map.of());
+        List<Completion> answers = new ArrayList<>();
+        for (int process = 0; process < 2; process++) {
+            try (ClientProcess client = command.client("set", Loopback.node("n1", 1), none, PATIENCE, log())) {
+                answers.add(client.invoke(ADD));
+            }
+        }
+        Completion unknown = Completion.info(5L, "first");
+        assertThat(answers).containsExactly(unknown, kept ? Completion.ok("set") : unknown);
+    }
+
     @Test
     void it_finds_node_time_and_options_in_its_environment() throws Exception {
         String told = "\\\"$FAULTLINE_NODE $FAULTLINE_TIMEOUT_MILLIS $FAULTLINE_OPTION_OPS_PER_KEY\\\"";

@@ -1,0 +1,59 @@
+package dev.faultline.clients.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Passes a program that has answered {@code info} on to the client that replaces its client. A program that no client
+ * takes over is stopped when the next run starts, or with the JVM.
+ */
+final class KeptPrograms {
+    private record Kept(List<String> command, Program program) {}
+
+    /** By log file, which the successive clients of one thread of one run have in common. */
+    private final Map<Path, Kept> waiting = new ConcurrentHashMap<>();
+
+    CommandClient.Programs of(CommandClient.Programs fresh, ProcessBuilder builder, Path log) {
+        return new CommandClient.Programs() {
+            @Override
+            public Program start() throws IOException {
+                stopThoseOfOtherRuns(log);
+                Kept kept = waiting.remove(log);
+                if (kept != null && kept.command().equals(builder.command())) {
+                    return kept.program();
+                }
+                if (kept != null) {
+                    kept.program().close(); // The client has moved to another node.
+                }
+                return fresh.start();
+            }
+
+            @Override
+            public void cameUp() {
+                fresh.cameUp();
+            }
+
+            @Override
+            public boolean passOn(Program program) {
+                return waiting.putIfAbsent(log, new Kept(builder.command(), program)) == null;
+            }
+
+            @Override
+            public void end(Program program) {
+                fresh.end(program);
+            }
+        };
+    }
+
+    private void stopThoseOfOtherRuns(Path log) {
+        waiting.forEach((other, kept) -> {
+            if (!Objects.equals(other.getParent(), log.getParent()) && waiting.remove(other, kept)) {
+                kept.program().close();
+            }
+        });
+    }
+}
