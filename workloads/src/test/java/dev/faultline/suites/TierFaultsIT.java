@@ -2,6 +2,7 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeAll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Faults between a balancer and two replicas, checked by what the clients see. */
 @ExtendWith(Containers.class)
-@OfSystem(value = "etcd", slow = true)
+@Nightly
 class TierFaultsIT {
     private static final Path STACK = Path.of("src/it/compose/tiers").toAbsolutePath();
 
     @TempDir
     Path results;
+
+    @BeforeAll
+    static void buildImages() throws IOException, InterruptedException {
+        ShopIT.buildImages();
+    }
 
     private Harness run(Path schedule, int seconds) throws IOException, InterruptedException {
         return Harness.run(
