@@ -12,7 +12,9 @@ jobs:
           mkdir "$RUNNER_TEMP/faultline"
           curl -fsSL "${{ vars.FAULTLINE_ARCHIVE_URL }}" | tar -xz --strip-components=1 -C "$RUNNER_TEMP/faultline"
           echo "$RUNNER_TEMP/faultline/bin" >> "$GITHUB_PATH"
-      - run: faultline run --system compose.yaml --workload set --faults partition,kill --time-limit 60
+      - run: >-
+          faultline run --system compose.yaml --workload set --faults partition,kill --time-limit 60
+          --junit results/junit.xml --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with: {name: faultline-results, path: results/}

@@ -36,9 +36,12 @@ class HuntCommandIT {
     @Test
     void a_violation_is_repeated_and_its_command_reproduces_it_and_names_the_optional_fault() {
         Terminal.Ended ended = hunt("--system=single-leader -o bug=fsync-skipped --workload=set --faults=disk:lose"
-                + " --seed=1 --rounds=3 --shrink-time=0");
+                + " --seed=1 --rounds=3 --shrink-time=0 --junit=" + results.resolve("junit.xml"));
         assertThat(ended.code()).isEqualTo(ExitCode.INVALID);
         HuntRecord.Finding finding = record(ended).finding();
+        assertThat(results.resolve("junit.xml"))
+                .content()
+                .contains("<failure message=\"INVALID", "again:  " + finding.round().command());
         assertThat(finding.recurred()).isTrue();
         assertThat(finding.optionalFaults()).containsExactly("disk:lose");
         assertThat(Path.of(finding.round().run(), "report.html")).exists();

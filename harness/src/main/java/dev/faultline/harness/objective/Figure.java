@@ -1,5 +1,6 @@
 package dev.faultline.harness.objective;
 
+import java.util.Comparator;
 import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
@@ -86,7 +87,7 @@ public enum Figure {
         return meaning;
     }
 
-    Unit unit() {
+    public Unit unit() {
         return unit;
     }
 
@@ -94,7 +95,18 @@ public enum Figure {
         return measure.apply(run);
     }
 
-    static Optional<Figure> named(String word) {
+    /** The run's worst value, marked as a lower bound if a part of the run was not measured. */
+    public Optional<Measured.Sample> worst(RunFigures run) {
+        Measured measured = of(run);
+        double sign = unit == Unit.PERCENT ? -1 : 1;
+        return measured.samples().stream()
+                .max(Comparator.comparingDouble(sample -> sign * sample.value()))
+                .map(worst -> new Measured.Sample(
+                        worst.value(), worst.atLeast() || !measured.gaps().isEmpty(), worst.told()));
+    }
+
+    /** The metric with this {@link #word}. */
+    public static Optional<Figure> named(String word) {
         return Arrays.stream(values())
                 .filter(figure -> figure.word.equals(word))
                 .findFirst();

@@ -20,21 +20,21 @@ final class OptionGroups {
 
     /** Each line is a heading and the options below it. */
     private static final String OF_TESTS = """
-        System: --system --image --workload --option --nodes --provider --latency --classpath
+        System: --system --client --image --workload --option --nodes --provider --latency --classpath
         Load: --time-limit --rate --concurrency --op-timeout
         Faults: --faults --targets --fault-interval --fault-hold --overlap --fault-limit --schedule
-        Verdict: --expect --objective --slow-after --recovery-time --safety-only --stop-on-violation
+        Verdict: --expect --objective --baseline --tolerance --slow-after --recovery-time --safety-only --stop-on-violation
         Seeds and repetition: --seed --test-count --budget --stop-at-first --repeat-until --search --master --conf
         Existing hosts: --hosts --ssh-user --ssh-key --ssh-port --ssh-known-hosts
         Existing hosts: --host-unit --host-start --host-process --host-data
-        Output: --results --capture --leave-running --dry-run
+        Output: --results --junit --summary --json --capture --leave-running --dry-run
         """;
 
     private static final String OF_CHECK = """
         Model: --model --option --consistency --key-by --nil-reads --initial
         Input: --field --function --ignore
         Limits and execution: --time-limit --memory --algorithm --master --conf
-        Output: --explain --json
+        Output: --explain --json --junit --summary
         """;
 
     private OptionGroups() {}

@@ -1,5 +1,6 @@
 package dev.faultline.nightly;
 
+import dev.faultline.ci.internal.MarkdownReport;
 import dev.faultline.harness.report.Failure;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
@@ -83,7 +84,7 @@ public final class Summary {
 
     private void failure(Ran run) {
         line("  - seed " + run.seed() + ": **" + run.verdict().toUpperCase(Locale.ROOT) + "** (expected "
-                + run.expected() + ") " + plain(run.sentence())
+                + run.expected() + ") " + MarkdownReport.plain(run.sentence())
                 + (run.report() == null ? "" : " ([report](" + run.report().replace(" ", "%20") + "))"));
         line("    `" + code(run.command()) + "`");
     }
@@ -119,10 +120,5 @@ public final class Summary {
 
     private static String code(String text) {
         return text.replace('`', '\'').replaceAll("\\p{Cntrl}", " ");
-    }
-
-    /** What came from a system is words, not Markdown. */
-    private static String plain(String text) {
-        return text.replaceAll("\\p{Cntrl}", " ").replaceAll("([\\\\`*_\\[\\]<>|])", "\\\\$1");
     }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.cli.internal.check;
 
+import java.util.function.Consumer;
+import dev.faultline.cli.internal.ci.ReportOptions;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.history.Spelling;
 import dev.faultline.checkers.internal.OptionValues;
@@ -47,7 +50,7 @@ public final class CheckCommand implements Callable<Integer> {
     private static final String CONSISTENCY = "--consistency";
     private static final String KEY_BY = "--key-by";
     private static final String NIL_READS = "--nil-reads";
-    private static final Set<String> ELSEWHERE = Set.of("--master", "--conf", "--explain");
+    private static final Set<String> ELSEWHERE = Set.of("--master", "--conf", "--explain", "--junit", "--summary");
 
     /** The options that were given, where no parser of picocli says so. */
     Set<String> given = Set.of();
@@ -213,6 +216,12 @@ public final class CheckCommand implements Callable<Integer> {
     @Mixin
     MachinesOption machines = new MachinesOption();
 
+    @Mixin
+    ReportOptions reports = new ReportOptions();
+
+    @Nullable
+    Consumer<TestCase> cases;
+
     /** Where the lines go that are read, and those that complain. */
     public PrintStream out = System.out;
 
@@ -238,6 +247,16 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (!reports.isGiven()) {
+            return checkAll();
+        }
+        return reports.around("check", results -> {
+            cases = results;
+            return checkAll();
+        });
+    }
+
+    private int checkAll() throws IOException, InterruptedException {
         FileCheck check = fileCheck();
         if (model == null) {
             HistoryFiles.requireNoRun(files);
@@ -307,7 +326,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     /** Prints verdicts as the options specify. */
     public CheckOutput output() {
-        return new CheckOutput(out, err, asJson, keyBy);
+        return new CheckOutput(out, err, asJson, keyBy, cases);
     }
 
     /** Whether the user gave it: a default is nobody's wish. */

@@ -104,6 +104,9 @@ final class CheckElsewhere {
         }
         command.out.print(told.out());
         command.err.print(told.err());
+        if (command.cases != null) {
+            told.cases().forEach(command.cases);
+        }
         return told.code();
     }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.cli.internal.check;
 
+import java.util.function.Consumer;
+import dev.faultline.ci.internal.TestCase.Status;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.cli.internal.console.ExitCode;
 import java.io.IOException;
@@ -12,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Prints the verdicts of {@code check}.
  *
  * @param keyBy the value of {@code --key-by}
+ * @param cases receives the result of each file; null if no CI report is written
  */
-public record CheckOutput(PrintStream out, PrintStream err, boolean asJson, String keyBy) {
+public record CheckOutput(PrintStream out, PrintStream err, boolean asJson, String keyBy, @Nullable Consumer<TestCase> cases) {
     /** Checks a file, in this process or on other machines. */
     public interface Checking {
         CheckedFile check(Path file) throws IOException, InterruptedException;
@@ -39,6 +43,9 @@ public record CheckOutput(PrintStream out, PrintStream err, boolean asJson, Stri
                 out.println("  invalid: the file is well-formed, but its history violates the model. Counterexample: "
                         + page);
             }
+            if (cases != null) {
+                cases.accept(testCase(checked, hint, page));
+            }
             return ExitCode.of(checked.finding().verdict().word());
         } catch (HistoryFormatException e) {
             return print(BrokenFile.of(file, e));
@@ -47,7 +54,25 @@ public record CheckOutput(PrintStream out, PrintStream err, boolean asJson, Stri
         }
     }
 
+    private static TestCase testCase(CheckedFile checked, @Nullable String hint, @Nullable Path page) {
+        String verdict = checked.finding().verdict().word();
+        String name = checked.file().toString();
+        String summary = checked.line(hint).substring((name + "  " + verdict).length());
+        return new TestCase(
+                name,
+                Status.of(verdict, "valid"),
+                TestCase.headline(verdict, summary.strip().replace("  ", "; ")),
+                checked.story(),
+                List.of(),
+                page == null ? "" : page.toString(),
+                "",
+                (checked.parseMillis() + checked.checkMillis()) / 1e3);
+    }
+
     private int print(BrokenFile broken) throws IOException {
+        if (cases != null) {
+            cases.accept(TestCase.of(broken.file().toString(), Status.ERROR, broken.message()));
+        }
         if (asJson) {
             out.println(broken.json());
         } else {

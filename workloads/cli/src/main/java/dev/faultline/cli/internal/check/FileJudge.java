@@ -1,5 +1,7 @@
 package dev.faultline.cli.internal.check;
 
+import java.util.ArrayList;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.machines.Packed;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +30,7 @@ final class FileJudge implements Function<byte[], byte[]> {
     record Order(List<String> words, String file, String name) implements Serializable {}
 
     /** What was told, and the exit code. */
-    record Told(int code, String out, String err) implements Serializable {}
+    record Told(int code, String out, String err, List<TestCase> cases) implements Serializable {}
 
     @Override
     public byte[] apply(byte[] packed) {
@@ -38,10 +40,12 @@ final class FileJudge implements Function<byte[], byte[]> {
         CheckCommand command = CheckCommand.of(order.words());
         command.out = new PrintStream(out, false, StandardCharsets.UTF_8);
         command.err = new PrintStream(err, false, StandardCharsets.UTF_8);
+        List<TestCase> cases = new ArrayList<>();
+        command.cases = test -> cases.add(test.named(order.name()));
         try {
             FileCheck check = command.fileCheck();
             int code = command.output().print(Path.of(order.file()), check, check, null);
-            return Packed.of(new Told(code, named(out, command.out, order), named(err, command.err, order)));
+            return Packed.of(new Told(code, named(out, command.out, order), named(err, command.err, order), cases));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

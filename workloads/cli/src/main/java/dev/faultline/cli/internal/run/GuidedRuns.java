@@ -1,6 +1,5 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
@@ -33,8 +32,8 @@ final class GuidedRuns {
         this.expected = expected;
     }
 
-    /** Searches, and returns the exit code. */
-    int execute(Test asked, Provider provider, int cores) throws InterruptedException {
+    /** Searches, and returns the outcome of every run. */
+    List<Outcome> execute(Test asked, Provider provider, int cores) throws InterruptedException {
         String wanted = expected;
         SweepExecutor.Kept kept = outcome ->
                 !outcome.verdict().equals(wanted) && !outcome.verdict().equals("unknown");
@@ -44,11 +43,6 @@ final class GuidedRuns {
         List<Outcome> outcomes = new ManyRuns(here, results, console, until, expected, kept).execute(search.tests());
         console.line(String.format(
                 Locale.ROOT, "the guided search observed %,d distinct behaviors of the" + " system", search.reached()));
-        boolean judged =
-                outcomes.stream().anyMatch(outcome -> !outcome.verdict().equals("unknown"));
-        return outcomes.stream()
-                .filter(outcome -> !judged || !outcome.verdict().equals("unknown"))
-                .map(outcome -> ExitCode.of(outcome.verdict(), expected))
-                .reduce(ExitCode.VALID, ExitCode::worst);
+        return outcomes;
     }
 }

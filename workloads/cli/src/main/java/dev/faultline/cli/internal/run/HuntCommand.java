@@ -1,5 +1,9 @@
 package dev.faultline.cli.internal.run;
 
+import java.util.function.Consumer;
+import java.io.IOException;
+import dev.faultline.cli.internal.ci.ReportOptions;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.DescribedSystems;
@@ -162,12 +166,19 @@ public final class HuntCommand implements Callable<Integer> {
     @Mixin
     ResultsOption results = new ResultsOption();
 
+    @Mixin
+    ReportOptions reports = new ReportOptions();
+
     @Spec
     @Nullable
     CommandSpec spec;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
+        return reports.around("hunt", this::hunt);
+    }
+
+    private int hunt(Consumer<TestCase> cases) throws InterruptedException {
         SystemUnderTest resolved = classPath.system(system);
         ProviderSource source = provider == null ? classPath.defaultProvider(resolved) : classPath.provider(provider);
         if (source.name().equals("ssh")) {
@@ -183,7 +194,7 @@ public final class HuntCommand implements Callable<Integer> {
         HuntTests tests = new HuntTests(commonArguments(source), source, results.writable());
         Test sample = tests.of(scope.sampleArguments(), chosen); // rejects what all rounds would reject
         return new HuntSession(scope, tests, classPath, chosen, command(resolved, chosen), limits)
-                .execute(sample, shrinking);
+                .execute(sample, shrinking, cases);
     }
 
     private Hunt.Limits limits(boolean simulated) {
@@ -247,7 +258,7 @@ public final class HuntCommand implements Callable<Integer> {
     private String command(SystemUnderTest resolved, Seed chosen) {
         String named = DescribedSystems.isFile(system) ? Places.fromTop(Path.of(system)) : system;
         List<String> words = new ArrayList<>(List.of(Places.program(), "hunt", "--system", named));
-        List<String> special = List.of("--system", "--option", "--seed", "--results", "--classpath");
+        List<String> special = List.of("--system", "--option", "--seed", "--results", "--classpath", "--junit", "--summary");
         for (OptionSpec option :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
             if (!special.contains(option.longestName())) {

@@ -1,5 +1,8 @@
 package dev.faultline.cli.internal.run;
 
+import java.util.function.Consumer;
+import java.util.List;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Interrupted;
 import dev.faultline.cli.internal.console.Logging;
@@ -70,7 +73,7 @@ final class HuntSession {
     }
 
     /** Hunts, and returns the exit code. Ctrl-C stops the rounds and still prints the result. */
-    int execute(Test sample, Duration shrinkTime) throws InterruptedException {
+    int execute(Test sample, Duration shrinkTime, Consumer<TestCase> cases) throws InterruptedException {
         console.line("Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntText.headline(scope));
         Provider provider = tests.source().ready(scope.system().image(sample.options()), console);
         Logging.to(page.log());
@@ -80,7 +83,9 @@ final class HuntSession {
             Optional<Hunt.Violation> violation = hunt.run(provider, results);
             seconds = elapsed();
             Finding finding = violation.isEmpty() ? null : investigate(violation.get(), provider, shrinkTime);
-            return finish(record(finding));
+            HuntRecord record = record(finding);
+            cases.accept(testCase(record));
+            return finish(record);
         });
     }
 
@@ -164,6 +169,27 @@ final class HuntSession {
     private Shrunk shrunk(RunFolder run) {
         return new Shrunk(
                 run.path().toString(), Json.read(run.test(), TestRecord.class).command());
+    }
+
+    private TestCase testCase(HuntRecord record) {
+        Finding finding = record.finding();
+        String again = finding == null
+                ? command
+                : ResultsOption.addedTo(
+                        finding.shrunk() == null ? finding.round().command() : finding.shrunk().command(), results);
+        String headline = TestCase.headline(record.verdict(), record.sentence());
+        return new TestCase(
+                "hunt on " + record.system() + ", seed " + record.seed(),
+                TestCase.Status.of(record.verdict(), "valid"),
+                headline,
+                HuntText.result(record).stream()
+                        .filter(line -> line.startsWith(" "))
+                        .map(String::strip)
+                        .toList(),
+                List.of(),
+                (finding == null ? page.page() : folder(finding.round()).report()).toString(),
+                again,
+                record.seconds());
     }
 
     private int finish(HuntRecord record) {

@@ -1,5 +1,13 @@
 package dev.faultline.cli.internal.run;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.io.IOException;
+import dev.faultline.harness.option.Words;
+import dev.faultline.cli.internal.ci.Baseline;
+import dev.faultline.cli.internal.ci.ReportOptions;
+import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.MachinesOption;
 import dev.faultline.cli.internal.options.ResultsOption;
@@ -74,10 +82,61 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     ResultsOption results = new ResultsOption();
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "RUN",
+            description = "The directory of an earlier valid run of the same test. This run uses its seed, and is"
+                    + " invalid if recovery or availability is worse by more than --tolerance.")
+    @Nullable
+    Path baseline;
+
+    @Option(
+            names = "--tolerance",
+            paramLabel = "METRIC=AMOUNT,...",
+            description = "How much worse than --baseline a metric may be. An amount is a time, a percentage of the"
+                    + " baseline's value, or percentage points of availability. Unless you override them, recovery"
+                    + " may be 2s longer and availability 2%% lower.")
+    List<String> tolerances = new ArrayList<>();
+
+    @Option(
+            names = "--json",
+            description = "Prints one JSON object per run to standard output, and everything else to standard error.")
+    boolean asJson;
+
+    @Mixin
+    ReportOptions reports = new ReportOptions();
+
+    private RunResults reported = RunResults.NONE;
+
     @Override
-    public Integer call() throws InterruptedException {
-        runs.check();
-        return execute(options.seed());
+    public Integer call() throws IOException, InterruptedException {
+        return reports.around("run", cases -> {
+            runs.check();
+            List<String> notes = applyBaseline();
+            if (asJson || reports.isGiven() || !notes.isEmpty()) {
+                reported = new RunResults(cases, asJson, notes);
+            }
+            return execute(options.seed());
+        });
+    }
+
+    /** Adds the baseline's objectives to the test, and returns the sentences that explain them. */
+    private List<String> applyBaseline() {
+        if (baseline == null) {
+            if (!tolerances.isEmpty()) {
+                throw new IllegalArgumentException("--tolerance: needs --baseline RUN");
+            }
+            return List.of();
+        }
+        Baseline earlier = Baseline.read(results.run(baseline), Words.list(String.join(",", tolerances)));
+        if (runs.areMany() || (options.seed != null && options.seed != earlier.seed())) {
+            throw new IllegalArgumentException("--baseline: compares one run that has the baseline's seed, "
+                    + earlier.seed() + ", and so its faults; remove --seed and the options for several runs");
+        }
+        options.seed = earlier.seed();
+        earlier.requireSameTest(options.resolve(options.seed()));
+        options.objectives.addAll(earlier.objectives());
+        return List.of(earlier.sentence());
     }
 
     /** All runs; everything a user could have got wrong is looked at before anything starts. */
@@ -102,10 +161,13 @@ public final class RunCommand implements Callable<Integer> {
         if (machines.isGiven() && (!runs.areMany() || runs.isGuided() || !(source instanceof SimulationSource))) {
             machines.refuse("unless --test-count runs several random seeds in simulation");
         }
-        Console console = new Console(System.out);
+        Console console = new Console(asJson ? System.err : System.out);
+        reported.notes().forEach(console::line);
         if (dryRun) {
             console.line(Telling.headline(asked, source.name()));
-            console.line("The options and files are accepted. This was a dry run, so nothing was tested.");
+            String sentence = "The options and files are accepted. This was a dry run, so nothing was tested.";
+            console.line(sentence);
+            reported.cases().accept(TestCase.of(RunResults.name(asked), TestCase.Status.SKIPPED, sentence));
             return ExitCode.VALID;
         }
         Path kept = results.writable();
@@ -132,7 +194,10 @@ public final class RunCommand implements Callable<Integer> {
         Provider provider = source.ready(Optional.empty(), console);
         int cores = Runtime.getRuntime().availableProcessors();
         if (runs.isGuided()) {
-            return new GuidedRuns(options, kept, console, until, expected).execute(asked, provider, cores);
+            List<Outcome> outcomes =
+                    new GuidedRuns(options, kept, console, until, expected).execute(asked, provider, cores);
+            boolean decided = outcomes.stream().anyMatch(RunCommand::isDecided);
+            return exitCode(asked, outcomes, outcome -> !decided || isDecided(outcome));
         }
         SweepExecutor.Place here = Sweep.onThisMachine(provider, Clock.system(), cores);
         List<Outcome> outcomes = machines.sweep(
@@ -147,7 +212,7 @@ public final class RunCommand implements Callable<Integer> {
                                 expected,
                                 outcome -> !outcome.verdict().equals(expected))
                         .execute(tests(asked.seed(), kinds -> Map.of())));
-        return told(outcomes, expected, console);
+        return told(asked, outcomes, console);
     }
 
     private int inTurn(ProviderSource source, Test asked, Path kept, Console console) throws InterruptedException {
@@ -172,17 +237,30 @@ public final class RunCommand implements Callable<Integer> {
             console.line("");
             RunsInTurn.lines(outcomes).forEach(console::line);
         }
-        return told(outcomes, expected, console);
+        return told(asked, outcomes, console);
     }
 
     /** How often it failed, when that was asked, and the worst exit code. */
-    private int told(List<Outcome> outcomes, String expected, Console console) {
+    private int told(Test asked, List<Outcome> outcomes, Console console) {
         Integer wanted = runs.repeatUntil;
         if (wanted != null) {
-            Repeated.lines(outcomes, wanted, expected).forEach(console::line);
+            Repeated.lines(outcomes, wanted, expected()).forEach(console::line);
+        }
+        return exitCode(asked, outcomes, outcome -> true);
+    }
+
+    private static boolean isDecided(Outcome outcome) {
+        return !outcome.verdict().equals("unknown");
+    }
+
+    /** Reports all outcomes, and returns the worst exit code of those that count. */
+    private int exitCode(Test asked, List<Outcome> outcomes, Predicate<Outcome> counts) {
+        if (!reported.equals(RunResults.NONE)) {
+            outcomes.forEach(outcome -> reported.add(asked, outcome, counts.test(outcome), results.folder()));
         }
         return outcomes.stream()
-                .map(outcome -> ExitCode.of(outcome.verdict(), expected))
+                .filter(counts)
+                .map(outcome -> ExitCode.of(outcome.verdict(), expected()))
                 .reduce(ExitCode.VALID, ExitCode::worst);
     }
 }

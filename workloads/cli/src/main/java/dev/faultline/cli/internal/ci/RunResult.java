@@ -1,0 +1,86 @@
+package dev.faultline.cli.internal.ci;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.faultline.ci.internal.TestCase;
+import dev.faultline.ci.internal.TestCase.Status;
+import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.sweep.Outcome;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The result of one run, as a test case and as a line of {@code run --json}. */
+public final class RunResult {
+    private static final List<Figure> SHOWN =
+            List.of(Figure.AVAILABILITY, Figure.OUTAGE, Figure.RECOVERY, Figure.RTO, Figure.P99);
+
+    private final Outcome outcome;
+    private final String expected;
+    private final String command;
+    private final Optional<StoredRun> stored;
+
+    /** @param results the directory of stored runs */
+    public RunResult(Outcome outcome, String expected, Path results) {
+        this.outcome = outcome;
+        this.expected = expected;
+        this.command = ResultsOption.addedTo(outcome.command(), results);
+        this.stored = Optional.ofNullable(outcome.folder()).map(RunFolder::new).flatMap(StoredRun::read);
+    }
+
+    /** @param notes sentences about all runs of the command */
+    public TestCase testCase(String name, Status status, List<String> notes) {
+        List<String> details = new ArrayList<>(notes);
+        if (!expected.equals("valid")) {
+            details.add("The expected verdict is " + expected.toUpperCase(Locale.ROOT) + ".");
+        }
+        details.addAll(story());
+        return new TestCase(
+                name,
+                status,
+                TestCase.headline(outcome.verdict(), Secrets.mask(outcome.sentence())),
+                details,
+                stored.map(run -> SHOWN.stream().map(run::describe).toList()).orElse(List.of()),
+                report().orElse(""),
+                command,
+                outcome.seconds());
+    }
+
+    public String json() {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("seed", outcome.seed())
+                .put("verdict", outcome.verdict())
+                .put("expected", expected)
+                .put("cause", Secrets.mask(outcome.sentence()))
+                .put("operations", outcome.operations())
+                .put("faultsProved", outcome.faultsProved())
+                .put("run", stored.map(run -> run.folder().path().toString()).orElse(null))
+                .put("report", report().orElse(null))
+                .put("command", command);
+        story().forEach(json.putArray("details")::add);
+        for (Figure figure : SHOWN) {
+            Optional<Double> value = stored.flatMap(run -> run.exact(figure));
+            if (figure.unit() == Unit.PERCENT) {
+                json.put(figure.word() + "Percent", value.orElse(null));
+            } else {
+                json.put(figure.word() + "Seconds", value.map(nanos -> nanos / 1e9).orElse(null));
+            }
+        }
+        return json.toString();
+    }
+
+    private List<String> story() {
+        return stored.map(run -> run.verdict().story()).orElse(List.of());
+    }
+
+    private Optional<String> report() {
+        return stored.map(run -> run.folder().report().toString());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.cli.internal.ci;
+
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.figure.Measured.Sample;
+import dev.faultline.harness.objective.figure.RunFigures;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.VerdictRecord;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The verdict and the metrics of a finished run. */
+record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFigures figures) {
+
+    /** Empty if the directory holds no run that was checked and measured. */
+    static Optional<StoredRun> read(RunFolder folder) {
+        if (!Stream.of(folder.test(), folder.verdict(), folder.metrics(), folder.faults())
+                .allMatch(Files::isRegularFile)) {
+            return Optional.empty();
+        }
+        return Optional.of(new StoredRun(
+                folder,
+                Json.read(folder.test(), TestRecord.class),
+                Json.read(folder.verdict(), VerdictRecord.class),
+                new RunFigures(
+                        Json.read(folder.metrics(), MetricsRecord.class),
+                        Json.read(folder.faults(), FaultsRecord.class).faults())));
+    }
+
+    /** The metric's worst value; empty unless the run measured the metric completely. */
+    Optional<Double> exact(Figure figure) {
+        return figure.worst(figures).filter(sample -> !sample.atLeast()).map(Sample::value);
+    }
+
+    /** The metric for people, such as {@code outage: at least 3.20 s}. */
+    String describe(Figure figure) {
+        return figure.word() + ": "
+                + figure.worst(figures)
+                        .map(sample ->
+                                (sample.atLeast() ? "at least " : "") + figure.unit().print(sample.value()))
+                        .orElse("not measured");
+    }
+}

@@ -1,0 +1,119 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+
+/** {@code --junit}, {@code --summary}, {@code --json} and {@code --baseline}. */
+class CiReportsTest {
+    private static final String STALE_READ = """
+        {:process 0 :type :invoke :f :write :value 1}
+        {:process 0 :type :ok :f :write :value 1}
+        {:process 1 :type :invoke :f :read :value nil}
+        {:process 1 :type :ok :f :read :value 2}
+        """;
+
+    @TempDir
+    Path folder;
+
+    private Terminal.Ended command(String words, String... more) {
+        List<String> arguments = new ArrayList<>(List.of(words.split(" ", -1)));
+        arguments.addAll(List.of(more));
+        arguments.addAll(List.of("--junit", path("ci/junit.xml"), "--summary", path("ci/summary.md")));
+        if (!words.startsWith("check")) {
+            arguments.addAll(List.of("--results", path("results")));
+        }
+        return Terminal.run(arguments.toArray(String[]::new));
+    }
+
+    /** All three nodes are paused for this long in a run of ten seconds. */
+    private Terminal.Ended paused(String hold, String... more) {
+        return command(
+                "run --system single-leader --nodes 3 --rate 20 --time-limit 10 --faults pause --targets all"
+                        + " --fault-limit pause=1 --fault-interval 1s --fault-hold " + hold,
+                more);
+    }
+
+    private String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private String counts() throws Exception {
+        Element suite = DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(folder.resolve("ci/junit.xml").toFile())
+                .getDocumentElement();
+        return suite.getElementsByTagName("testcase").getLength() + " tests, "
+                + suite.getElementsByTagName("failure").getLength() + " failures, "
+                + suite.getElementsByTagName("error").getLength() + " errors";
+    }
+
+    private String summary() throws IOException {
+        return Files.readString(folder.resolve("ci/summary.md"));
+    }
+
+    @Test
+    void a_longer_outage_than_the_baselines_fails_unless_it_is_tolerated() throws Exception {
+        Terminal.Ended first = paused("2s", "--seed", "5", "--json");
+        assertThat(first.out()).as("%s", first).hasSize(1);
+        JsonNode json = new ObjectMapper().readTree(first.out().get(0));
+        assertThat(json.get("verdict").asText()).isEqualTo("valid");
+        assertThat(json.get("outageSeconds").asDouble()).isBetween(2.0, 3.0);
+        assertThat(counts()).isEqualTo("1 tests, 0 failures, 0 errors");
+        String baseline = json.get("run").asText();
+
+        assertThat(paused("2s", "--baseline", baseline, "--tolerance", "recovery=0s,availability=0%")
+                        .code())
+                .isZero();
+        assertThat(paused("5s", "--baseline", baseline).code()).isEqualTo(1);
+        assertThat(counts()).isEqualTo("1 tests, 1 failures, 0 errors");
+        assertThat(summary()).startsWith("## Faultline run: 1 failed").contains("seed 5", "The baseline", "broken");
+        assertThat(paused("5s", "--baseline", baseline, "--tolerance", "availability=40%")
+                        .code())
+                .isZero();
+
+        Terminal.Ended other = paused("2s", "--baseline", baseline, "--workload", "set");
+        assertThat(other.code()).isEqualTo(254);
+        assertThat(other.err()).singleElement().asString().contains("--workload register");
+        assertThat(counts()).as("the earlier pass is gone").isEqualTo("1 tests, 0 failures, 1 errors");
+        assertThat(paused("2s", "--baseline", baseline, "--tolerance", "recovery=soon")
+                        .err())
+                .singleElement()
+                .asString()
+                .startsWith("--tolerance: recovery takes a duration");
+    }
+
+    @Test
+    void check_reports_each_file_and_keeps_its_name_as_text() throws Exception {
+        Files.writeString(folder.resolve("a<b>&`.edn"), STALE_READ);
+        Files.writeString(folder.resolve("good.edn"), STALE_READ.replace("2", "1"));
+
+        Terminal.Ended ended = command("check", path("a<b>&`.edn"), path("good.edn"), path("absent.edn"));
+
+        assertThat(ended.code()).isEqualTo(254);
+        assertThat(counts()).isEqualTo("3 tests, 1 failures, 1 errors");
+        assertThat(summary())
+                .startsWith("## Faultline check: 1 failed, 1 undecided, 1 passed")
+                .contains("`` " + path("a<b>&`.edn") + " `` failed");
+    }
+
+    @Test
+    void a_report_never_replaces_another_file() throws IOException {
+        Path history = Files.writeString(folder.resolve("history.edn"), STALE_READ);
+
+        Terminal.Ended ended = Terminal.run("check", "--junit", history.toString(), history.toString());
+
+        assertThat(ended.code()).isEqualTo(254);
+        assertThat(history).hasContent(STALE_READ);
+    }
+}
