@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** The checkers that are not based on a sequential model, by model name, with their options. */
 final class NamedCheckers {
     private static final String OPTION = "--option";
+    private static final int ACCOUNTS_MAX = 1_000_000;
 
     /**
      * A checker with a name.
@@ -75,9 +76,8 @@ final class NamedCheckers {
                 checker = given.isSo("in-order") ? checker.inOrder() : checker;
                 return given.isSo("redelivers") ? checker.redelivers() : checker;
             })),
-            Map.entry("bank", Known.ofEachKey(Set.of("total", "overdrafts"), given -> {
-                Long total = given.number("total");
-                BankChecker checker = total == null ? new BankChecker() : BankChecker.total(total);
+            Map.entry("bank", Known.ofEachKey(Set.of("total", "overdrafts", "accounts", "balance", "final-balances"), given -> {
+                BankChecker checker = bank(given);
                 return given.isSo("overdrafts") ? checker.overdrafts() : checker;
             })),
             Map.entry("counter-bounds", Known.ofEachKey(Set.of("initial", "reads"), given -> {
@@ -176,6 +176,22 @@ final class NamedCheckers {
                         OPTION + " " + option + ": must be a whole number, not \"" + value + "\"", e);
             }
         }
+    }
+
+    private static BankChecker bank(Given given) {
+        Long total = given.number("total");
+        Long accounts = given.number("accounts");
+        Long balance = given.number("balance");
+        boolean finalBalances = given.isSo("final-balances");
+        if (accounts == null && balance == null && !finalBalances) {
+            return total == null ? new BankChecker() : BankChecker.total(total);
+        }
+        if (accounts == null || balance == null || total != null || accounts < 1 || accounts > ACCOUNTS_MAX) {
+            throw new IllegalArgumentException(OPTION + (finalBalances ? " final-balances" : " accounts")
+                    + ": give both accounts (1 to " + ACCOUNTS_MAX + ") and balance, the initial balance of each,"
+                    + " and no total");
+        }
+        return new BankChecker(accounts, balance).finalBalances(finalBalances);
     }
 
     static Set<String> names() {

@@ -51,7 +51,8 @@ record Early(Checker checker, boolean keyed, Cut cut, boolean anyOrder) {
             return Optional.of(new Early(checker, regularity.keyBy().equals(KeyBy.VALUE_TUPLE), Cut.NONE, false));
         }
         if (checker instanceof BankChecker bank) {
-            return Optional.of(new Early(checker, false, bank.accounts() > 0 ? Early::underWay : Cut.NONE, false));
+            Cut cut = bank.accounts() > 0 ? Early::underWay : Cut.NONE;
+            return Optional.of(new Early(bank.finalBalances(false), false, cut, false));
         }
         if (checker instanceof MutualExclusion) {
             return Optional.of(new Early(checker, true, Cut.NONE, false));

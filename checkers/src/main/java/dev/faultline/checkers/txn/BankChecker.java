@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * total is not specified either, all reads must agree with the first, and a single read gives UNKNOWN. Reads of nil are
  * ignored.
  *
- * <p>The checker cannot detect a transfer that is lost as a whole. The time is linear in the size of the history, and
- * quadratic in the number of transfers around the first wrong read.
+ * <p>Only with {@link #finalBalances} can the checker detect a transfer that is lost as a whole or applied twice.
+ * Without it, the time is linear in the size of the history, and quadratic in the number of transfers around the first
+ * wrong read.
  */
 public final class BankChecker implements Checker {
     private static final int NEARBY_MAX = 2_000;
@@ -34,10 +35,11 @@ public final class BankChecker implements Checker {
     private final long balance;
     private final @Nullable Long total;
     private final boolean overdrafts;
+    private final boolean finalBalances;
 
     /** Creates a checker that knows neither the accounts nor the total. */
     public BankChecker() {
-        this(0, 0, null, false);
+        this(0, 0, null, false, false);
     }
 
     /**
@@ -45,27 +47,43 @@ public final class BankChecker implements Checker {
      * @param balance what is on each in the beginning
      */
     public BankChecker(long accounts, long balance) {
-        this(accounts, balance, null, false);
+        this(accounts, balance, null, false, false);
         if (accounts < 1) {
             throw new IllegalArgumentException("accounts: must be 1 or more, not " + accounts);
         }
     }
 
-    private BankChecker(long accounts, long balance, @Nullable Long total, boolean overdrafts) {
+    private BankChecker(long accounts, long balance, @Nullable Long total, boolean overdrafts, boolean finalBalances) {
         this.accounts = accounts;
         this.balance = balance;
         this.total = total;
         this.overdrafts = overdrafts;
+        this.finalBalances = finalBalances;
     }
 
     /** Creates a checker that knows the total of all balances, but not the accounts. */
     public static BankChecker total(long total) {
-        return new BankChecker(0, 0, total, false);
+        return new BankChecker(0, 0, total, false, false);
     }
 
     /** Returns a checker that allows negative balances. */
     public BankChecker overdrafts() {
-        return new BankChecker(accounts, balance, total, true);
+        return new BankChecker(accounts, balance, total, true, finalBalances);
+    }
+
+    /**
+     * Returns a checker that does, or does not, also compare the final balances with the transfers: each successful
+     * transfer must have been applied once, each unknown one at most once, and no failed one. Each node's last read must
+     * be fresh. The verdict is UNKNOWN if there are too many unknown transfers to search, or if they could hide any
+     * doubled transfer.
+     *
+     * @throws IllegalArgumentException if this checker does not know the accounts and their initial balance
+     */
+    public BankChecker finalBalances(boolean compared) {
+        if (compared && accounts == 0) {
+            throw new IllegalArgumentException("final-balances: needs the accounts and their initial balance");
+        }
+        return new BankChecker(accounts, balance, total, overdrafts, compared);
     }
 
     /** How many accounts there are, numbered from 0; 0 where that is not known. */
@@ -85,9 +103,9 @@ public final class BankChecker implements Checker {
 
     @Override
     public String claim() {
-        return overdrafts
-                ? "no read showed money created or lost"
-                : "no read showed money created or lost, or a negative balance";
+        return "no read showed money created or lost"
+                + (overdrafts ? "" : ", or a negative balance")
+                + (finalBalances ? ", and the final balances match the transfers" : "");
     }
 
     @Override
@@ -128,7 +146,10 @@ public final class BankChecker implements Checker {
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
         Map<String, Object> details = details(reads, wrong.size(), transfers);
         details.put("total", books.total());
-        return new Finding(name(), verdict(reads, wrong, transfers), details);
+        Verdict verdict = finalBalances && wrong.isEmpty()
+                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers).check(answered, details)
+                : verdict(reads, wrong, transfers);
+        return new Finding(name(), verdict, details);
     }
 
     private Books books(Operation first) {

@@ -108,7 +108,7 @@ final class BankWitness implements Witness {
         return story;
     }
 
-    private static String who(Operation operation) {
+    static String who(Operation operation) {
         return "process " + operation.process() + (operation.node() == null ? "" : " (" + operation.node() + ")");
     }
 

@@ -18,6 +18,7 @@ record Transfer(
     private static final Keyword FROM = Keyword.of("from");
     private static final Keyword TO = Keyword.of("to");
     private static final Keyword AMOUNT = Keyword.of("amount");
+    private static final Keyword ATTEMPTS = Keyword.of("attempts");
 
     static Transfer of(Operation operation) {
         if (operation.argument() instanceof Map<?, ?> transfer
@@ -36,6 +37,11 @@ record Transfer(
 
     private static @Nullable Object get(Map<?, ?> transfer, Keyword name) {
         return transfer.containsKey(name) ? transfer.get(name) : transfer.get(name.name());
+    }
+
+    /** How often the client sent it; a client that resends notes this in the result. */
+    long attempts() {
+        return operation.result() instanceof Map<?, ?> result && get(result, ATTEMPTS) instanceof Long sent ? sent : 1;
     }
 
     boolean overlaps(Transfer other) {

@@ -21,6 +21,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,10 @@ public final class Bank implements Workload<Accounts> {
     private static final Keyword TO = Keyword.of("to");
     private static final Keyword AMOUNT = Keyword.of("amount");
     private static final String TOO_LITTLE = "the balance would be negative";
+    private static final String FINAL_BALANCES = "final-balances";
+
+    /** A resent transfer that is rejected for lack of funds stays unknown, and unknown transfers hide doubled ones. */
+    private static final String AMPLE_BALANCE = "10000";
 
     @Override
     public String name() {
@@ -53,12 +58,30 @@ public final class Bank implements Workload<Accounts> {
         return Replicas.options(
                 Option.number(
                         "accounts", "the number of accounts; fewer accounts mean more conflicting transfers", 8, 2),
-                Option.number("balance", "the initial balance of each account", 10, 1));
+                Option.number("balance", "the initial balance of each account", 10, 1),
+                Option.oneOf(
+                        FINAL_BALANCES,
+                        "yes: the final balances must show that each transfer was applied once, or at most once if its"
+                                + " outcome is unknown, and balance defaults to " + AMPLE_BALANCE
+                                + "; the default is yes with resend=yes",
+                        "no",
+                        "yes"));
     }
 
     @Override
     public Map<String, String> defaults(SystemUnderTest system, Options options) {
-        return Replicas.defaults(system, options);
+        Map<String, String> defaults = new HashMap<>(Replicas.defaults(system, options));
+        if ("yes".equals(options.all().get("resend"))) {
+            defaults.put(FINAL_BALANCES, "yes");
+        }
+        if (checksFinalBalances(options.withDefaults(defaults))) {
+            defaults.put("balance", AMPLE_BALANCE);
+        }
+        return defaults;
+    }
+
+    private static boolean checksFinalBalances(Options options) {
+        return "yes".equals(options.all().get(FINAL_BALANCES));
     }
 
     @Override
@@ -174,6 +197,7 @@ public final class Bank implements Workload<Accounts> {
 
     @Override
     public Checker checker(Options options) {
-        return new BankChecker(options.number("accounts"), options.number("balance"));
+        return new BankChecker(options.number("accounts"), options.number("balance"))
+                .finalBalances(checksFinalBalances(options));
     }
 }

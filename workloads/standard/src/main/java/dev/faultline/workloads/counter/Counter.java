@@ -40,6 +40,7 @@ public final class Counter implements Workload<Counters> {
     private static final String CONSISTENCY = "consistency";
     private static final String BOUNDS = "bounds";
     private static final String ONE_COUNTER = "0";
+    private static final String RESEND = "resend";
 
     @Override
     public String name() {
@@ -62,11 +63,20 @@ public final class Counter implements Workload<Counters> {
                         "linearizable",
                         BOUNDS),
                 Option.oneOf(
-                        "resend",
+                        RESEND,
                         "yes: after an unknown outcome, a client retries the add with the same"
                                 + " request ID until the operation times out; no: it never retries",
                         "no",
                         "yes"));
+    }
+
+    /** A system whose clients have their own option {@code resend} decides its default. */
+    @Override
+    public List<Option> options(SystemUnderTest system) {
+        boolean declared = system.options().stream().anyMatch(option -> option.name().equals(RESEND));
+        return options().stream()
+                .filter(option -> !(declared && option.name().equals(RESEND)))
+                .toList();
     }
 
     @Override
