@@ -70,7 +70,7 @@ class ShopIT {
     void killing_the_only_balancer_is_an_outage() throws IOException, InterruptedException {
         Harness run = run(
                 "W: majority",
-                "--workload set --rate 40 --faults kill@lb --fault-hold 5s --fault-limit kill=1 --time-limit 25"
+                "--workload set --rate 40 --faults kill@lb --fault-hold 5s --fault-limit kill@lb=1 --time-limit 25"
                         + " --objective availability>=99%");
 
         assertThat(run.exitCode()).as(run.output()).isOne();
