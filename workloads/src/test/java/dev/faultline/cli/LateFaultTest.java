@@ -53,6 +53,21 @@ class LateFaultTest {
     }
 
     @Test
+    void a_requested_kind_that_never_came_is_named() {
+        Terminal.Ended ended = Terminal.run(
+                "run",
+                "--system=single-leader",
+                "--nodes=3",
+                "--rate=10",
+                "--faults=kill=50,pause",
+                "--time-limit=20",
+                "--seed=2",
+                "--results=" + results);
+
+        assertThat(ended.out()).anyMatch(line -> line.endsWith("not injected: pause; raise --time-limit"));
+    }
+
+    @Test
     void a_kill_after_the_load_makes_the_run_unknown_also_when_an_earlier_release_stored_it() throws IOException {
         Terminal.Ended ended = run(LATE_KILL, 8, "3s");
         assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.UNKNOWN);

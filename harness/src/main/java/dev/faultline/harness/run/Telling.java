@@ -1,5 +1,9 @@
 package dev.faultline.harness.run;
 
+import dev.faultline.harness.store.FaultsRecord;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
@@ -53,6 +57,10 @@ public final class Telling {
 
     /** The same, with this command for repeating the run. */
     public static void verdict(Console console, Test test, RunFolder folder, VerdictRecord verdict, String command) {
+        if (verdict.verdict().equals("valid") && Files.exists(folder.faults())) {
+            notInjected(test.faults(), Json.read(folder.faults(), FaultsRecord.class))
+                    .ifPresent(warning -> console.line("  left out   " + warning));
+        }
         verdict(console, folder, verdict);
         String expect = test.expect();
         if (expect != null) {
@@ -79,6 +87,17 @@ public final class Telling {
         console.line(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
         verdict.story().forEach(sentence -> console.line("  " + sentence));
         console.line("report: " + folder.report());
+    }
+
+    /** Slow restarts can use up the time that was planned for later faults. */
+    private static Optional<String> notInjected(List<String> requested, FaultsRecord faults) {
+        List<String> missing = new ArrayList<>(requested);
+        missing.removeAll(
+                faults.faults().stream().map(FaultsRecord.Window::kind).toList());
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the verdict says nothing about these faults, which were requested but not injected: "
+                        + String.join(", ", missing) + "; raise --time-limit");
     }
 
     private static void load(Console console, MetricsRecord metrics) {
