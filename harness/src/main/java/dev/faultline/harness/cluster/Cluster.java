@@ -19,6 +19,11 @@ public interface Cluster extends AutoCloseable {
 
     Resources resources();
 
+    /** What must not change on a node during a run; see {@link Network#fingerprint}. */
+    default String fingerprint(String node) {
+        return network().fingerprint(node);
+    }
+
     /**
      * Adds a node on the same network, behind its own proxy; the other nodes can reach it when this returns. A retired
      * node is reused, with its data, if there is one.

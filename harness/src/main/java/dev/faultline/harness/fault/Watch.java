@@ -59,7 +59,7 @@ public final class Watch {
                                 node.name(),
                                 (name, sight) -> new Sight(
                                         sight.process(),
-                                        field.cluster().network().fingerprint(name))));
+                                        field.cluster().fingerprint(name))));
     }
 
     /** Compares the nodes with the expected state and records each difference once. */
@@ -106,7 +106,7 @@ public final class Watch {
     }
 
     private String fingerprint(Node node) {
-        return field.cluster().network().fingerprint(node.name());
+        return field.cluster().fingerprint(node.name());
     }
 
     private List<String> compare(Node node, Sight now, String when, boolean down) {

@@ -45,6 +45,7 @@ public final class Telling {
         return switch (provider) {
             case "docker" -> "in Docker";
             case "sim" -> "in simulation";
+            case "url" -> "at a URL";
             case "ssh" -> "on hosts over SSH";
             default -> "in " + provider;
         };

@@ -387,7 +387,10 @@ public final class TestBuilder {
 
     /** Those of Faultline's own command that asks for this test, without what is so by default. */
     private List<String> words(Seed seed) {
-        CommandWords words = new CommandWords(program, eachOnce ? "faults" : "run", "--system", asked());
+        CommandWords words = new CommandWords(program, eachOnce ? "faults" : "run");
+        // A running service is named by its URL alone, and has another default rate.
+        boolean byUrl = where.contains("--client");
+        words.add("--system", asked(), byUrl ? asked() : "");
         if (!eachOnce) {
             words.add("--workload", workload.name());
         }
@@ -401,7 +404,7 @@ public final class TestBuilder {
                 Integer.toString(nodes),
                 Integer.toString(system.nodes().preset()));
         words.add("--concurrency", chosenConcurrency(), hasSingleServerDefault() ? "" : CONCURRENCY);
-        words.add("--rate", Amounts.plain(rate), Amounts.plain(RATE));
+        words.add("--rate", Amounts.plain(rate), byUrl ? "" : Amounts.plain(RATE));
         words.add("--time-limit", Amounts.text(timeLimit), Amounts.text(TIME_LIMIT));
         words.add("--faults", String.join(",", faults), "");
         faultLimits.forEach((kind, most) -> words.add("--fault-limit", kind + "=" + most));

@@ -84,6 +84,7 @@ public final class CompareCommand implements Callable<Integer> {
         @Override
         public CommandSpec transform(CommandSpec command) {
             Optional.ofNullable(command.findOption("--system")).ifPresent(command::remove);
+            Optional.ofNullable(command.findOption("--client")).ifPresent(command::remove);
             return command;
         }
     }

@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.option.Amounts;
@@ -23,6 +24,14 @@ import picocli.CommandLine;
 
 /** The options that say what is tested and how. Durations are {@code 300ms}, {@code 10s}, {@code 2m}, or bare seconds. */
 public final class TestOptions {
+    /** A running service may have real users, so its default load is light. */
+    private static final int URL_RATE = 10;
+
+    private static final int URL_CLIENTS = 4;
+
+    @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+    CommandLine.Model.@Nullable CommandSpec command;
+
     @CommandLine.Option(
             names = "--system",
             defaultValue = "etcd",
@@ -30,6 +39,15 @@ public final class TestOptions {
             description = "The system under test: a name from the list command, or a Compose file. Default:"
                     + " ${DEFAULT-VALUE}.")
     String system = "etcd";
+
+    @CommandLine.Option(
+            names = "--client",
+            paramLabel = "URL",
+            description = "Measures the availability and latency of a running service with GET requests to this URL,"
+                    + " instead of starting a --system. There are no faults. The defaults are then the workload probe, "
+                    + URL_CLIENTS + " clients and " + URL_RATE + " requests per second.")
+    @Nullable
+    String client;
 
     @CommandLine.Option(
             names = "--image",
@@ -255,6 +273,9 @@ public final class TestOptions {
      */
     ProviderSource source() {
         SystemUnderTest resolvedSystem = system();
+        if (resolvedSystem instanceof UrlSystem running) {
+            return hosts.on(running.source());
+        }
         String name = provider == null ? resolvedSystem.providers().get(0) : provider;
         ProviderSource source = classPath.provider(name);
         resolvedSystem.requireRunsOn(source);
@@ -262,7 +283,27 @@ public final class TestOptions {
     }
 
     private SystemUnderTest system() {
-        return hosts.of(classPath.system(system, variables), provider);
+        if (client == null) {
+            return hosts.of(classPath.system(system, variables), provider);
+        }
+        if (schedule != null || !(faults.isEmpty() || faults.equals("none"))) {
+            throw new IllegalArgumentException((schedule == null ? "--faults" : "--schedule")
+                    + ": Faultline cannot inject faults into the running service of --client; for faults, use a"
+                    + " Compose file as --system");
+        }
+        for (String option : List.of("--system", "--provider", "--image", "--leave-running")) {
+            if (isGiven(option)) {
+                throw new IllegalArgumentException(
+                        option + ": cannot be combined with --client, which tests a service that is already running");
+            }
+        }
+        return new UrlSystem(client, System.getenv());
+    }
+
+    /** Whether the command line has this option, even if with its default value. */
+    private boolean isGiven(String option) {
+        CommandLine.ParseResult parsed = command == null ? null : command.commandLine().getParseResult();
+        return parsed != null && parsed.hasMatchedOption(option);
     }
 
     /**
@@ -282,7 +323,7 @@ public final class TestOptions {
      */
     Test resolve(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
         SystemUnderTest resolvedSystem = system();
-        Workload<?> resolvedWorkload = classPath.workload(workload);
+        Workload<?> resolvedWorkload = classPath.workload(client == null || isGiven("--workload") ? workload : UrlSystem.WORKLOAD);
         requireThatItRuns(resolvedWorkload, resolvedSystem);
         ProviderSource source = source();
         TestBuilder test = new TestBuilder(resolvedSystem, resolvedWorkload)
@@ -307,6 +348,11 @@ public final class TestOptions {
                 .safetyOnly(safetyOnly)
                 .capture(capture)
                 .stopOnViolation(stopsOnViolation());
+        if (client != null) {
+            test.where(List.of("--client", resolvedSystem.origin().orElseThrow().word()))
+                    .rate(isGiven("--rate") ? rate : URL_RATE)
+                    .concurrency(Integer.toString(URL_CLIENTS));
+        }
         if (nodes != null) {
             test.nodes(nodes);
         }
