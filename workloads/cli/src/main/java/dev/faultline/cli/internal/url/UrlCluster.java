@@ -16,12 +16,20 @@ import java.util.List;
 import java.util.Map;
 
 /** A running service as a cluster of one node. Faultline has no access to its machines, so all control is refused. */
-record UrlCluster(ServiceUrl url) implements Cluster, InjectsFaults, Shell {
+final class UrlCluster implements Cluster, InjectsFaults, Shell {
     private static final String NO_ACCESS = "Faultline has no access to the machines behind a URL";
+
+    private final ServiceUrl url;
+    private final Node node;
+
+    UrlCluster(ServiceUrl url) {
+        this.url = url;
+        this.node = new Node("n1", url.server().getHost(), this);
+    }
 
     @Override
     public List<Node> nodes() {
-        return List.of(new Node("n1", url.server().getHost(), this));
+        return List.of(node);
     }
 
     @Override
