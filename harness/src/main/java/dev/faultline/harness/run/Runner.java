@@ -44,6 +44,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +69,7 @@ public final class Runner {
     private final boolean leaveRunning;
     private volatile boolean stopped;
     private Gate gate = () -> {};
+    private Consumer<Cluster> inspection = cluster -> {};
 
     /** @param leaveRunning whether the cluster is left as it is at the end, for a person to look at */
     public Runner(
@@ -94,6 +96,11 @@ public final class Runner {
     /** Makes the run wait at this gate when the system is ready, before its clock and its clients start. */
     public void beforeLoad(Gate wait) {
         gate = wait;
+    }
+
+    /** Lets the caller examine the cluster just before it is removed, also if the system did not come up. */
+    public void beforeTearDown(Consumer<Cluster> action) {
+        inspection = action;
     }
 
     /** A wait between the start of the system and the load. */
@@ -150,7 +157,11 @@ public final class Runner {
             drive(field, execution, requests);
         } finally {
             capture.collect(folder, progress::note);
-            tearDown(cluster);
+            try {
+                inspection.accept(cluster);
+            } finally {
+                tearDown(cluster);
+            }
         }
     }
 

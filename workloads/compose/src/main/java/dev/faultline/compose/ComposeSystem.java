@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The system under test that a Compose file and its {@code x-faultline} section describe. */
 public final class ComposeSystem {
@@ -59,6 +60,20 @@ public final class ComposeSystem {
     public static StatedGuarantees guarantees(Path path, String word, Map<String, String> environment) {
         ComposeFile file = ComposeFile.read(Sources.of(path, word, environment), environment);
         return StatedGuarantees.of(file.top().need(ComposeFile.SECTION));
+    }
+
+    /** Whether the file has an {@code x-faultline} section, valid or not. */
+    public static boolean hasSection(Path path, String word, Map<String, String> environment) {
+        ComposeFile file = ComposeFile.read(Sources.of(path, word, environment), environment);
+        return file.top().get(ComposeFile.SECTION).isPresent();
+    }
+
+    /** The names of the file's containers in its order, such as {@code app} and, for a second replica, {@code app-2}. */
+    public static List<String> containers(Path path, String word, Map<String, String> environment) {
+        return ComposeFile.read(Sources.of(path, word, environment), environment).services().values().stream()
+                .flatMap(service ->
+                        IntStream.rangeClosed(1, service.replicas()).mapToObj(n -> Places.container(service, n)))
+                .toList();
     }
 
     private static Described described(Path path, String word, Map<String, String> environment) {

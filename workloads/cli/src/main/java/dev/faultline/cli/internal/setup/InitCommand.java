@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.setup;
 
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.Section;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,6 +37,12 @@ public final class InitCommand implements Callable<Integer> {
     Path file = Path.of("compose.yaml");
 
     @Option(
+            names = "--check",
+            description = "Also starts the services, reports what each of them answered, and removes them again. An"
+                    + " existing section is used as it is. The exit code is 1 if something did not answer.")
+    boolean check;
+
+    @Option(
             names = "--schema",
             description = "Prints the JSON schema of the x-faultline section, for editors. Writes no files.")
     boolean schema;
@@ -53,8 +61,11 @@ public final class InitCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         classPath.load();
+        if (check && (schema || java != null)) {
+            throw new IllegalArgumentException("--check: cannot be combined with --schema or --java");
+        }
         if (java != null) {
             return project(java);
         }
@@ -62,6 +73,29 @@ public final class InitCommand implements Callable<Integer> {
             System.out.print(Section.schema());
             return ExitCode.VALID;
         }
+        if (check) {
+            return check();
+        }
+        write();
+        next("");
+        return ExitCode.VALID;
+    }
+
+    private int check() throws IOException, InterruptedException {
+        if (!Files.exists(file) || !ComposeSystem.hasSection(file, file.toString(), System.getenv())) {
+            write();
+        }
+        List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
+        StackCheck stack =
+                new StackCheck(classPath, classPath.system(file.toAbsolutePath().toString()), services);
+        int code = stack.execute();
+        if (code == ExitCode.VALID) {
+            next(" --workload " + stack.workload());
+        }
+        return code;
+    }
+
+    private void write() throws IOException {
         if (Files.exists(file)) {
             String added = Section.addTo(file, file.toString(), System.getenv());
             System.out.println("added to " + file + ":");
@@ -78,8 +112,11 @@ public final class InitCommand implements Callable<Integer> {
             Files.writeString(file, Section.example(), StandardOpenOption.CREATE_NEW);
             System.out.println(file + ": did not exist, so an example was written");
         }
-        System.out.println("next: ./faultline run --system " + file + " --faults partition,kill,pause --time-limit 30");
-        return ExitCode.VALID;
+    }
+
+    private void next(String options) {
+        System.out.println(
+                "next: ./faultline run --system " + file + options + " --faults partition,kill,pause --time-limit 30");
     }
 
     private static int project(Path folder) throws IOException {

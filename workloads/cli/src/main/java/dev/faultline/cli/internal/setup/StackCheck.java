@@ -1,0 +1,124 @@
+package dev.faultline.cli.internal.setup;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Runner;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TemporaryFolder;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.Seed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** {@code init --check}: a run of a few seconds without faults, which is not stored and ends with a report on each service. */
+final class StackCheck {
+    private static final Duration LOAD = Duration.ofSeconds(5);
+    private static final double RATE = 20;
+    /** The first operations on a new cluster may be slow. */
+    private static final Duration OP_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(10);
+
+    private final Console console = new Console(System.out);
+    private final ProviderSource source;
+    private final List<String> services;
+    private final Test test;
+
+    /** A run's steps, without the claim that its logs are kept. */
+    private record Steps(Console console) implements Progress {
+        @Override
+        public void step(String name, String detail, long millis) {
+            console.step(name, detail.replace("logs kept, ", ""), millis);
+        }
+
+        @Override
+        public void note(String text) {
+            console.note(text);
+        }
+
+        @Override
+        public void running(Standing standing) {
+            console.running(standing);
+        }
+    }
+
+    /** @param services the names of all containers in the file */
+    StackCheck(ClassPathOption classPath, SystemUnderTest system, List<String> services) {
+        this.source = classPath.defaultProvider(system);
+        this.services = services;
+        this.test = new TestBuilder(system, workload(classPath, system))
+                .timeLimit(LOAD)
+                .rate(RATE)
+                .opTimeout(OP_TIMEOUT)
+                .recoveryTime(RECOVERY_TIME)
+                .build(Seed.fresh());
+    }
+
+    /** The first workload that the client supports, simple ones first. */
+    private static Workload<?> workload(ClassPathOption classPath, SystemUnderTest system) {
+        return Stream.concat(Stream.of("register", "set").map(classPath::workload), classPath.workloads().values().stream())
+                .filter(workload -> workload.canBeTriedOn(system))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("client: supports none of the known workloads"));
+    }
+
+    String workload() {
+        return test.workload().name();
+    }
+
+    /** Returns 0 if everything answered, and 1 otherwise. */
+    int execute() throws InterruptedException {
+        Provider provider = source.ready(test.system().image(test.options()), console);
+        try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
+            RunFolder folder = new RunFolder(temporary.path());
+            StackReport report = new StackReport(test.system(), services);
+            Runner runner = new Runner(test, provider, folder, new Steps(console), Clock.system(), false);
+            runner.beforeTearDown(cluster -> {
+                if (!Interrupted.isEnding()) {
+                    report.inspect(cluster);
+                }
+            });
+            return Interrupted.awaited(runner::stop, () -> check(runner, folder, report));
+        }
+    }
+
+    private int check(Runner runner, RunFolder folder, StackReport report) throws InterruptedException {
+        try {
+            runner.run();
+        } catch (RuntimeException e) {
+            if (!report.isInspected()) {
+                throw e; // There was no cluster, so the message is all that is known.
+            }
+            // The report shows the last lines of the logs itself, and their files are not kept.
+            String first = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            report.startFailed(first.replaceFirst("; (the last lines of|its last log lines).*", ""));
+        }
+        if (Interrupted.isEnding()) {
+            return ExitCode.UNKNOWN;
+        }
+        if (Files.exists(folder.history())) {
+            try {
+                report.add(test.workload(), History.recover(folder.history()).history());
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read " + folder.history() + ": " + e.getMessage(), e);
+            }
+        }
+        console.line("");
+        report.lines().forEach(console::line);
+        return report.passed() ? ExitCode.VALID : ExitCode.INVALID;
+    }
+}

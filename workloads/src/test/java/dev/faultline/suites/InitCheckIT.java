@@ -1,0 +1,74 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code init --check} on two web servers and a setup step. */
+@ExtendWith(Containers.class)
+@Nightly
+class InitCheckIT {
+    private static final String STACK = """
+        name: check
+        services:
+          web:
+            image: faultline/shop-app
+            command: [python3, -m, http.server, "8000"]
+            healthcheck: {test: [CMD, "true"]}
+          db: {image: faultline/shop-app, command: [python3, -u, -m, http.server, "9000"]}
+          setup: {image: faultline/shop-app, command: [echo, prepared]}
+        x-faultline:
+          client: http://{host}:{port}/
+          entry: web
+          once: {service: setup}
+          starts-within: 20s
+          groups:
+            web: {port: 8000, calls: [db]}
+            db: {port: %d, leader: "true"}
+        """;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void buildImages() throws IOException, InterruptedException {
+        ShopIT.buildImages();
+    }
+
+    private Terminal.Ended check(int port) throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), STACK.formatted(port));
+        return Terminal.run("init", "--check", file.toString());
+    }
+
+    @Test
+    void every_service_of_a_working_stack_answers() throws IOException {
+        Terminal.Ended ended = check(9000);
+
+        assertThat(ended.out())
+                .containsSequence(
+                        "ok      web    started; port 8000 is open; health check passes; answered the client's probe",
+                        "ok      db     started; port 9000 is open; no health check; leader",
+                        "ok      setup  started, and exited with code 0");
+        assertThat(ended.code()).isZero();
+    }
+
+    @Test
+    void a_wrong_port_is_shown_beside_the_services_that_work() throws IOException {
+        Terminal.Ended ended = check(9001);
+
+        assertThat(ended.out())
+                .contains(
+                        "ok      web    started; port 8000 is open; health check passes",
+                        "FAILED  db     started; nothing listens on port 9001; no health check; leader",
+                        "FAILED  setup  not started")
+                .anyMatch(line -> line.contains("| Serving HTTP on 0.0.0.0 port 9000"));
+        assertThat(ended.code()).isOne();
+    }
+}
