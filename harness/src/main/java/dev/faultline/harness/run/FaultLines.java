@@ -46,7 +46,7 @@ final class FaultLines {
         }
         Segment first = window.timeline().get(0);
         if (first.faults().size() > 1) {
-            progress.note(names.in(overlap(window, first)));
+            progress.note(overlap(window, first, names));
         }
         if (!window.drift().isEmpty()) {
             progress.note("deviation from the plan: " + window.drift());
@@ -56,11 +56,14 @@ final class FaultLines {
         }
     }
 
-    private static String overlap(Window window, Segment first) {
+    private static String overlap(Window window, Segment first, ServiceNames names) {
         List<String> majority = first.majority();
+        String left = names.topology().groups().isEmpty()
+                ? (majority.isEmpty() ? "no majority" : names.of(majority) + " in a majority")
+                : (majority.isEmpty() ? "the system unable to serve" : names.of(majority) + " able to serve");
         return first.faults().stream()
                         .filter(name -> !name.equals(window.name()))
                         .collect(Collectors.joining(" and ", "began during ", "; together these faults left "))
-                + (majority.isEmpty() ? "no majority" : String.join(" ", majority) + " in a majority");
+                + left;
     }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -36,9 +37,11 @@ final class ProgressInFaults implements ProgressRule {
 
     private final List<Demand> demands = new ArrayList<>();
     private final List<Demand> ofSegments;
+    private final Topology topology;
 
     /** @param failover the time that the system may need for a failover */
     ProgressInFaults(TestRecord test, FaultsRecord faults, Duration failover) {
+        topology = test.topology();
         List<Window> brief = new ArrayList<>();
         for (Window window : faults.faults()) {
             if (!keepsItsMajority(window) || start(window) >= test.timeLimitSeconds() * 1e9) {
@@ -62,7 +65,7 @@ final class ProgressInFaults implements ProgressRule {
                 && window.majorityDuring(Long.MIN_VALUE, Long.MAX_VALUE).equals(window.majority());
     }
 
-    private static Demand together(List<Window> brief) {
+    private Demand together(List<Window> brief) {
         Set<String> majorities = new TreeSet<>();
         brief.forEach(window -> majorities.addAll(window.majority()));
         String more = brief.size() == 1
@@ -97,12 +100,15 @@ final class ProgressInFaults implements ProgressRule {
         return missed.stream().map(demand -> NO_SUCCESS + demand.during).toList();
     }
 
-    private static String told(Window window) {
-        return window.name() + " (" + window.summary() + ")" + though(window.majority());
+    private String told(Window window) {
+        return window.name() + " (" + window.summary() + ")" + though(window.majority(), topology);
     }
 
-    static String though(List<String> majority) {
-        return ", though " + String.join(" ", majority) + " kept running, each in a connected majority";
+    static String though(List<String> majority, Topology topology) {
+        String state = topology.groups().isEmpty()
+                ? "in a connected majority"
+                : "with a quorum in its group and a link to the groups that it calls";
+        return ", though " + String.join(" ", majority) + " kept running, each " + state;
     }
 
     /** Where the majority had lost its leader, it may only have wanted more time. */

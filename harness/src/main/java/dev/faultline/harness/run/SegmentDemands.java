@@ -1,5 +1,6 @@
 package dev.faultline.harness.run;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.run.ProgressInFaults.Demand;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -31,6 +32,7 @@ final class SegmentDemands {
     private final List<Segment> segments;
     private final long failover;
     private final long loadEnd;
+    private final Topology topology;
 
     SegmentDemands(TestRecord test, List<Window> faults, Duration failover) {
         faults.forEach(fault -> byName.put(fault.name(), fault));
@@ -39,6 +41,7 @@ final class SegmentDemands {
                 .flatMap(episode -> episode.segments().stream())
                 .toList();
         this.failover = Math.max(failover.toNanos(), (long) (test.opTimeoutSeconds() * 1e9));
+        this.topology = test.topology();
         this.loadEnd = (long) (test.timeLimitSeconds() * 1e9);
     }
 
@@ -75,7 +78,7 @@ final class SegmentDemands {
         String faults = active(segment).stream()
                 .map(fault -> fault.name() + " (" + fault.summary() + ")")
                 .collect(Collectors.joining(" and "));
-        String during = faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.though(segment.majority());
+        String during = faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.though(segment.majority(), topology);
         return Optional.of(new Demand(from, to, segment.majority(), during));
     }
 
@@ -94,8 +97,9 @@ final class SegmentDemands {
             if (length >= missing) {
                 String during = String.format(
                         Locale.ROOT,
-                        "overlapping faults%s, though they left a connected majority for %.1f s of that time",
+                        "overlapping faults%s, though they left %s for %.1f s of that time",
                         range(from, begin + missing),
+                        topology.groups().isEmpty() ? "a connected majority" : "the groups able to serve",
                         2 * failover / 1e9);
                 return Optional.of(new Demand(from, begin + missing, nodes, during));
             }

@@ -23,6 +23,7 @@ final class NodeRows {
     private static final int ROW_PIXELS = 33;
     private static final int LINE_PIXELS = 12;
     private static final int MOST_LINES = 4;
+    private static final int SHORT_NAME = 9;
 
     private final RunData run;
     private final Tally tally;
@@ -45,7 +46,7 @@ final class NodeRows {
             List<FaultSpan> hits =
                     faults.stream().filter(f -> hit(f, node)).limit(most).toList();
             int[] lines = lines(hits);
-            html.open("div", "class", "row ch nd").open("span");
+            html.open("div", "class", "row ch nd").open("span", label(run.name(node, 10)));
             html.leaf("b", run.name(node, 10), "data-em", "" + number, "class", number == emphasised ? "em" : "");
             html.close().open("div", track(IntStream.of(lines).max().orElse(0)));
             answered(html, node);
@@ -83,6 +84,11 @@ final class NodeRows {
             busyUntil[lines[i]] = Math.max(busyUntil[lines[i]], span.to());
         }
         return lines;
+    }
+
+    /** The attributes of a row's label. A long name wraps, because the names of replicas differ only at the end. */
+    static String[] label(String name) {
+        return name.length() > SHORT_NAME ? new String[] {"class", "long"} : new String[0];
     }
 
     private static String[] track(int lastLine) {

@@ -24,6 +24,8 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.io.IOException;
@@ -144,7 +146,8 @@ public final class FaultsCommand implements Callable<Integer> {
         SingleRun trial = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
         trial.execute();
         RunFolder folder = new RunFolder(trial.folder().orElseThrow());
-        FaultsRecord record = Json.read(folder.faults(), FaultsRecord.class);
+        ServiceNames names = new ServiceNames(Json.read(folder.test(), TestRecord.class).topology());
+        FaultsRecord record = names.in(Json.read(folder.faults(), FaultsRecord.class));
         MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
         return tell(test, record, servingAgain(test, folder, record, metrics)) ? ExitCode.VALID : ExitCode.UNKNOWN;
     }
