@@ -10,6 +10,8 @@ import java.time.Duration;
  * these clients support can run on it.
  */
 public interface TakesOperations {
+    /** An error that begins with this text marks a successful reply that the client could not read. The run cannot pass. */
+    String UNREAD_REPLY = "the reply does not fit the client's ";
 
     /** Whether its clients support the operations of the workload with this name. By default they support all. */
     default boolean knows(String workload) {

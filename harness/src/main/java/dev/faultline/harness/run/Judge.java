@@ -292,6 +292,10 @@ public final class Judge {
             ofProgress = rule.causes(served);
         }
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));
+        UnexplainedErrors.unreadReplies(history).ifPresent(causes::add);
+        if (causes.isEmpty() && !asked && !workload.changesMembers()) {
+            UnexplainedErrors.finalOutage(service(history), faults, workload.answers()).ifPresent(causes::add);
+        }
         Logs.missing(folder, test, system.logs()).ifPresent(causes::add);
         Verdict verdict =
                 causes.isEmpty() ? Verdict.valid() : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes, test.topology()));

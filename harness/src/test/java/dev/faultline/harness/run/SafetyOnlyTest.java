@@ -3,6 +3,7 @@ package dev.faultline.harness.run;
 import static dev.faultline.harness.run.Recorded.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
@@ -70,7 +71,7 @@ class SafetyOnlyTest {
         assertThat(causes(between, faults)).isEmpty();
         List<String> without = Vacuity.causes(Recorded.test("kill"), between.history(), faults, true);
         assertThat(without).hasSize(2);
-        assertThat(Vacuity.advice(without)).contains("--safety-only");
+        assertThat(Vacuity.advice(without, Topology.NONE)).contains("--safety-only");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.clients.internal.http.Outcomes.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
@@ -93,7 +94,7 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
             };
         } catch (UnusableReply e) {
             String name = endpoint.signature().section() + "." + invocation.function();
-            return Completion.info(argument, "the reply does not fit the client's " + name + ": " + e.getMessage());
+            return Completion.info(argument, TakesOperations.UNREAD_REPLY + name + ": " + e.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ final class ScriptedServer implements AutoCloseable {
     final List<String> requests = new CopyOnWriteArrayList<>();
     final Semaphore closed = new Semaphore(0);
     private final Queue<String> replies = new ConcurrentLinkedQueue<>();
-    private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
 
     ScriptedServer() throws IOException {
         Thread thread = new Thread(this::serve, "scripted server");

@@ -1,0 +1,62 @@
+package dev.faultline.harness.run;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.store.FaultsRecord;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds errors that no fault explains. Checkers skip operations with errors, so such errors can hide a loss or an outage. */
+final class UnexplainedErrors {
+    private static final long FINAL_OUTAGE_NANOS_MAX = 5_000_000_000L;
+
+    private UnexplainedErrors() {}
+
+    /** Successful replies whose result the client could not read. They may be the very replies that show a loss. */
+    static Optional<String> unreadReplies(History history) {
+        List<Operation> unread = history.operations().stream()
+                .filter(operation -> operation.error() != null
+                        && String.valueOf(operation.error()).startsWith(TakesOperations.UNREAD_REPLY))
+                .toList();
+        return unread.stream()
+                .findFirst()
+                .map(first -> unread.size() + " successful replies could not be checked; declare what they mean with"
+                        + " result, absent or failed. The first: " + first.error());
+    }
+
+    /**
+     * An outage that outlasted all faults and never ended. A readiness check can pass although every request fails.
+     *
+     * @param answers the errors that count as answers
+     */
+    static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers) {
+        long healed = faults.faults().stream()
+                .mapToLong(window -> window.healEnd() == null ? Long.MAX_VALUE : window.healEnd())
+                .max()
+                .orElse(0);
+        long since = history.operations().stream()
+                .filter(operation -> Reply.to(operation, answers).serves())
+                .mapToLong(Operation::completedAt)
+                .reduce(healed, Math::max);
+        List<Operation> unserved = history.operations().stream()
+                .filter(operation -> operation.invokedAt() > since)
+                .toList();
+        if (unserved.isEmpty()) {
+            return Optional.empty();
+        }
+        Operation last = unserved.get(unserved.size() - 1);
+        long nanos = last.invokedAt() - unserved.get(0).invokedAt();
+        return nanos <= FINAL_OUTAGE_NANOS_MAX
+                ? Optional.empty()
+                : Optional.of(String.format(
+                        Locale.ROOT,
+                        "no operation succeeded in the last %.1f s of the run, although no fault was active; the last"
+                                + " one ended with: %s",
+                        nanos / 1e9,
+                        last.error()));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.harness.client.TakesOperations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnexplainedErrorsTest {
+    @TempDir
+    Path folder;
+
+    /** One read each second: {@code +} succeeds, and {@code -} fails with this error. */
+    private History reads(String outcomes, String error) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int second = 0; second < outcomes.length(); second++) {
+            String ended = outcomes.charAt(second) == '+' ? ":ok" : ":fail :error \"" + error + "\"";
+            for (String type : new String[] {":invoke", ended}) {
+                text.append("{:process 0 :f :read :value nil :time " + second * 1_000_000_000L + " :type " + type + "}\n");
+            }
+        }
+        return History.read(Files.writeString(folder.resolve("history.edn"), text));
+    }
+
+    @Test
+    void an_outage_counts_only_if_it_is_long_and_never_ends() throws IOException {
+        assertThat(UnexplainedErrors.finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of()))
+                .get()
+                .asString()
+                .contains("in the last 7.0 s", "locked");
+        assertThat(UnexplainedErrors.finalOutage(reads("+--------+", "locked"), Recorded.faults(), Set.of()))
+                .isEmpty();
+        assertThat(UnexplainedErrors.finalOutage(reads("++++++----", "locked"), Recorded.faults(), Set.of()))
+                .isEmpty();
+        assertThat(UnexplainedErrors.finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of("locked")))
+                .isEmpty();
+    }
+
+    @Test
+    void one_reply_that_the_client_could_not_read_is_enough() throws IOException {
+        assertThat(UnexplainedErrors.unreadReplies(reads("++-+", TakesOperations.UNREAD_REPLY + "read: found null")))
+                .get()
+                .asString()
+                .contains("found null");
+        assertThat(UnexplainedErrors.unreadReplies(reads("++-+", "HTTP 503"))).isEmpty();
+    }
+}
