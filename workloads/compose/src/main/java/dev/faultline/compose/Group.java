@@ -41,7 +41,7 @@ record Group(
         Optional<Setting> declared = section.get("groups");
         if (declared.isEmpty()) {
             List<Service> nodes = nodes(section, services, List.copyOf(services.keySet()));
-            return List.of(read(section, nodes, new GroupPorts(section, nodes, false, true), leaderTimeout));
+            return List.of(read(section, nodes, new GroupPorts(section, nodes, false, true), leaderTimeout, false));
         }
         OF_NODES.forEach(key -> section.get(key).ifPresent(misplaced -> {
             throw misplaced.wrong("with groups, this setting belongs in each group that it applies to");
@@ -62,7 +62,9 @@ record Group(
                 }
             }
             boolean called = entries.stream().anyMatch(caller -> calls(caller).contains(group.name()));
-            groups.add(read(group, nodes, new GroupPorts(group, nodes, true, called), leaderTimeout));
+            int members = nodes.stream().mapToInt(Service::replicas).sum();
+            group.get("quorum").filter(quorum -> quorum.text().matches("\\d+")).ifPresent(quorum -> quorum.number(1, members));
+            groups.add(read(group, nodes, new GroupPorts(group, nodes, true, called), leaderTimeout, true));
         }
         return groups;
     }
@@ -83,7 +85,7 @@ record Group(
         }
     }
 
-    private static Group read(Setting group, List<Service> nodes, GroupPorts ports, Optional<Duration> leaderTimeout) {
+    private static Group read(Setting group, List<Service> nodes, GroupPorts ports, Optional<Duration> leaderTimeout, boolean isGroup) {
         Optional<LeaderTest> leader = group.get("leader", probe -> LeaderTest.of(probe, leaderTimeout));
         return new Group(
                 group,
@@ -91,8 +93,14 @@ record Group(
                 ports.read(leader.flatMap(LeaderTest::port)),
                 leader,
                 group.get("data", Group::folder),
-                group.get("quorum", Group::quorum).orElse(Group::majority),
+                group.get("quorum", Group::quorum)
+                        .orElse(isGroup && leader.isEmpty() ? Group::ofReplicas : Group::majority),
                 calls(group));
+    }
+
+    /** A majority of two would excuse an outage whenever one of two replicas is down. */
+    private static int ofReplicas(int nodes) {
+        return nodes == 2 ? 1 : majority(nodes);
     }
 
     String name() {

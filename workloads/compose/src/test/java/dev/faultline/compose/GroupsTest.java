@@ -33,7 +33,7 @@ class GroupsTest {
               entry: lb
               groups:
                 lb: {calls: [app]}
-                app: {quorum: 1, calls: [db]}
+                app: {calls: [db]}
                 db: {nodes: [db1, db2], port: {db1: 7001, db2: 7002}, leader: is-primary, data: /data}
                 worker: {}
             """;
@@ -73,6 +73,7 @@ class GroupsTest {
             entry: lb                     | quorum: all    | belongs in each group
             calls: [db]                   | calls: [cache] | must be another group (lb, db, worker)
             port: {db1: 7001, db2: 7002}, | ''             | port is missing
+            {calls: [db]}                 | {quorum: 3}    | quorum
             [db1, db2]                    | [db1, app]     | app is already in the group app
             """)
     void a_mistake_is_refused_with_its_place(String right, String wrong, String message) {
