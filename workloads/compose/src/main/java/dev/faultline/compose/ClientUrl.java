@@ -23,7 +23,7 @@ record ClientUrl(@Nullable Object client, Login login) {
 
     static ClientUrl of(Setting section, FileSecrets secrets) {
         Object client = section.need("client").plain();
-        Login given = new Login(section.get("user", Setting::text), section.get("password", Setting::text));
+        Login given = new Login(section.get("user", Setting::text), section.get("password", secrets::password));
         Matcher before = BEFORE_PASSWORD.matcher(client instanceof String text ? text : "");
         if (given.password().isPresent() || !before.find()) {
             return new ClientUrl(client, given);

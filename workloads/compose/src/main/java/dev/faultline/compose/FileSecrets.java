@@ -162,6 +162,13 @@ final class FileSecrets {
                                 || Secret.decoded(value).orElse("").contains(secret.value()));
     }
 
+    /** The value of the setting {@code password}, which is a secret wherever it comes from. */
+    String password(Setting setting) {
+        String value = PasswordSetting.read(setting, file);
+        add(Secret.of(setting.name(), value));
+        return value;
+    }
+
     /** Whether a service gets exactly this as a secret, and not as part of a URL. */
     boolean isGivenToService(String value) {
         return givenToServices.contains(value);

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.init.Draft;
+import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.YamlFile;
 import java.io.IOException;
@@ -7,7 +9,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -39,10 +40,8 @@ public final class Section {
             throw section.wrong("already exists");
         });
         String before = WrittenText.of(path, name);
-        String added = new Draft(
-                        Guess.of(List.copyOf(file.services().values())),
-                        sources.read(file.project(), new Reading(any -> text -> text)))
-                .text();
+        Setting written = sources.read(file.project(), new Reading(any -> text -> text));
+        String added = ComposeFile.SECTION + ":\n" + Draft.of(file.services().values(), file.top(), written, before);
         String lineBreak = before.contains("\r\n") ? "\r\n" : "\n";
         String gap = before.endsWith("\n") ? lineBreak : lineBreak + lineBreak;
         String all = (gap + added).replaceAll("\r?\n", lineBreak);

@@ -64,15 +64,14 @@ class DraftTest {
     }
 
     @Test
-    void nodes_that_listen_on_ports_of_their_own_are_told() throws IOException {
+    void each_node_gets_the_port_that_it_listens_on() throws IOException {
         assertThat(section("""
             services:
               kafka1: {image: apache/kafka, expose: [9092]}
               kafka2: {image: apache/kafka, expose: [9093], environment: {KAFKA_LISTENERS: "PLAINTEXT://:9093"}}
               kafka-ui: {image: kafka-ui, expose: [8080]}
             """))
-                .contains("nodes: [kafka1, kafka2]\n", "port: 9092\n")
-                .contains("# It must be the same on all nodes: change the port that kafka2 listens on.\n");
+                .contains("nodes: [kafka1, kafka2]\n", "port: {kafka1: 9092, kafka2: 9093}\n", "options: {brokers: 2}\n");
     }
 
     @Test

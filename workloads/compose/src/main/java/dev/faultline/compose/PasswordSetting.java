@@ -1,0 +1,34 @@
+package dev.faultline.compose;
+
+import dev.faultline.compose.internal.Environment;
+import dev.faultline.compose.internal.GivenFiles;
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.compose.yaml.WrittenText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the setting {@code password}: a text, or {@code {service: NAME, variable: NAME}}. */
+final class PasswordSetting {
+    private PasswordSetting() {}
+
+    /** As in many images, {@code NAME_FILE} can stand in for the variable and name one of the service's secrets. */
+    static String read(Setting password, ComposeFile file) {
+        if (!password.hasEntries()) {
+            return password.text();
+        }
+        password.allow(List.of("service", "variable"));
+        String name = password.need("service").oneOf(file.services().keySet().toArray(String[]::new));
+        Service service = Optional.ofNullable(file.services().get(name)).orElseThrow();
+        Setting variable = password.need("variable");
+        Map<String, String> variables = Environment.variables(service.at());
+        return Optional.ofNullable(variables.get(variable.text()))
+                .filter(value -> !value.isEmpty())
+                .or(() -> Optional.ofNullable(variables.get(variable.text() + "_FILE"))
+                        .map(path -> new GivenFiles(file.top()).of(service.at()).get(path))
+                        .map(given -> WrittenText.of(given.file(), given.file().toString()).stripTrailing()))
+                .orElseThrow(() -> variable.wrong(
+                        name + " gets no value for " + variable.text() + " from environment, env_file or secrets"));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.compose.internal.Environment;
+import dev.faultline.compose.internal.Program;
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.yaml.Setting;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The user, password and database that a service gets through its variables.
+ *
+ * @param inline the variables whose values are in the Compose file, as they are written there
+ * @param given all variables of its containers, including those from env files
+ */
+record Credentials(String service, Map<String, String> inline, Map<String, String> given) {
+
+    private static final Pattern OF_REDIS =
+            Pattern.compile("--requirepass\\s+(?:\"([^\"]+)\"|'([^']+)'|((?:\\$\\{[^}]*}|[^\\s\"'])++))");
+    private static final Pattern NO_LOGIN = Pattern.compile("(?i)ALLOW_EMPTY|AUTH_METHOD=trust");
+
+    /** @param source the text of the file that gets the section; a value from another file must not be copied to it */
+    static Credentials of(Service service, Setting written, String source) {
+        Setting found = written.need("services").need(service.name());
+        Map<String, String> inline =
+                new HashMap<>(found.get("environment", Program::pairs).orElse(Map.of()));
+        inline.values().removeIf(value -> value.isEmpty() || !source.contains(value));
+        List<String> words = found.get("command", Setting::texts).orElse(List.of());
+        int option = words.indexOf("--requirepass");
+        Matcher told = OF_REDIS.matcher(String.join(" ", words));
+        Optional<String> required = option >= 0 && option + 1 < words.size()
+                ? Optional.of(words.get(option + 1))
+                : told.results().findFirst().map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
+        // With two dollar signs, the container's shell fills in one of its own variables.
+        required.filter(value -> !value.startsWith("$$")).ifPresent(value -> inline.put("REDIS_PASSWORD", value));
+        return new Credentials(service.name(), inline, Environment.variables(service.at()));
+    }
+
+    /** Fills them into a product's client URL, as it is to stand in the file. */
+    String in(String client) {
+        String password = passwordVariable(client).map(inline::get).orElse("");
+        String user = value("PATRONI_SUPERUSER_USERNAME", "POSTGRES_USER", "POSTGRESQL_USERNAME")
+                .map(Credentials::encoded)
+                .orElse("postgres");
+        String database = value("POSTGRES_DB", "POSTGRESQL_DATABASE")
+                .map(Credentials::encoded)
+                .orElse(value("PATRONI_SUPERUSER_USERNAME").isPresent() ? "postgres" : user);
+        // The MariaDB driver does not decode its URL.
+        String mariadb = value("MARIADB_DATABASE", "MYSQL_DATABASE")
+                        .map(name -> name + "?")
+                        .orElse("faultline?createDatabaseIfNotExist=true&")
+                + "user=" + mariaDbUser().orElse("root") + (password.isEmpty() ? "" : "&password=" + password);
+        String postgres = database + "?user=" + user + (password.isEmpty() ? "" : "&password=" + encoded(password));
+        return quoted(client.replace("{login}", password.isEmpty() ? "" : ":" + encoded(password) + "@")
+                .replace("{mariadb}", mariadb)
+                .replace("{database}", postgres));
+    }
+
+    /** The value of the setting {@code password}, if the password is kept outside the Compose file. */
+    Optional<String> reference(String client) {
+        return passwordVariable(client)
+                .filter(name -> !inline.containsKey(name))
+                .map(name -> "{service: " + service + ", variable: " + name + "}");
+    }
+
+    /** Whether the server probably requires a password that its variables do not have. */
+    boolean lacksPassword(String client, Clues server) {
+        boolean required = client.contains("{login}")
+                ? server.text().contains("requirepass")
+                : !passwordVariables(client).isEmpty() && !server.says(NO_LOGIN);
+        return required && passwordVariable(client).isEmpty();
+    }
+
+    private Optional<String> passwordVariable(String client) {
+        return passwordVariables(client).stream()
+                .filter(name -> value(name).isPresent()
+                        || given.getOrDefault(name + "_FILE", "").startsWith("/run/secrets/"))
+                .findFirst();
+    }
+
+    private List<String> passwordVariables(String client) {
+        if (client.contains("{login}")) {
+            return List.of("REDIS_PASSWORD", "VALKEY_PASSWORD");
+        }
+        if (client.contains("{mariadb}")) {
+            return mariaDbUser().isPresent()
+                    ? List.of("MARIADB_PASSWORD", "MYSQL_PASSWORD")
+                    : List.of("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD");
+        }
+        return client.contains("{database}")
+                ? List.of("PATRONI_SUPERUSER_PASSWORD", "PGPASSWORD_SUPERUSER", "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
+                : List.of();
+    }
+
+    /** The image's user has rights on the image's database only: without both, root logs in. */
+    private Optional<String> mariaDbUser() {
+        return value("MARIADB_DATABASE", "MYSQL_DATABASE").flatMap(there -> value("MARIADB_USER", "MYSQL_USER"));
+    }
+
+    private Optional<String> value(String... names) {
+        return Stream.of(names)
+                .map(name -> inline.getOrDefault(name, given.getOrDefault(name, "").replace("$", "$$")))
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+    }
+
+    private static String encoded(String value) {
+        return value.contains("$")
+                ? value
+                : URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** A text as a YAML value; a list stays as it is. */
+    static String quoted(String text) {
+        return text.startsWith("[") || !text.matches(".*[\\s#'\"].*") ? text : "'" + text.replace("'", "''") + "'";
+    }
+}
