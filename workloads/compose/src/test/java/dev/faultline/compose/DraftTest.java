@@ -75,6 +75,16 @@ class DraftTest {
     }
 
     @Test
+    void tools_and_scripts_with_the_name_of_the_product_are_not_nodes() throws IOException {
+        assertThat(section("""
+            services:
+              kafka: {image: apache/kafka}
+              viewer: {image: acme/kafka-map, depends_on: [kafka]}
+              topics: {image: apache/kafka, command: /setup.sh, depends_on: [kafka]}
+            """)).contains("nodes: [kafka]\n", "run without faults: viewer, topics.\n");
+    }
+
+    @Test
     void a_port_that_only_people_use_is_not_the_one_of_clients() throws IOException {
         assertThat(section("services: {mq: {image: 'rabbitmq:4-management', ports: ['8080:15672']}}"))
                 .contains("port: 5672\n")

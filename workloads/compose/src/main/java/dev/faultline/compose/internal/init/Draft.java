@@ -84,7 +84,11 @@ public final class Draft {
     }
 
     private void addTier(Tier tier) {
-        explain("The services that Faultline injects faults into.");
+        if (tier.members.stream().map(Clues::image).distinct().count() > 1) {
+            comment("Guess: these services do the same job, although their images differ.");
+        } else {
+            explain("The services that Faultline injects faults into.");
+        }
         add("nodes", list(tier.members.stream().map(Clues::name)));
         addPort(tier);
         tier.setting("peer-port").filter(port -> !port.equals("0")).ifPresent(port -> {
@@ -196,7 +200,7 @@ public final class Draft {
     private boolean speaksHttp() {
         Tier entry = guess.entry();
         return entry.isBalancer()
-                || !entry.calls.isEmpty()
+                || entry.reach().stream().anyMatch(Tier::isStore)
                 || PortGuess.of(entry.first(), entry, guess.tiers())
                         .filter(port -> PortGuess.isHttp(port.number()))
                         .isPresent();

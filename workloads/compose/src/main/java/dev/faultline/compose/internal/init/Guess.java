@@ -29,13 +29,14 @@ record Guess(List<Clues> services, List<Tier> tiers) {
             + "|kouncil|kafdrop|akhq|debezium|ksqldb|migrat|sidekick|toxiproxy|portainer|mailhog|certbot|cerebro");
 
     private static final Pattern SETUP = Pattern.compile("(?i)(?<![a-z])(?:init|setup|creator)(?![a-z])");
+    private static final Pattern SCRIPT = Pattern.compile("(?:setup|init)[\\w-]*\\.sh$|^sleep ");
     private static final Pattern STAYS = Pattern.compile("sleep inf|tail -f");
 
     static Guess of(List<Clues> services) {
         List<Clues> running =
                 services.stream().filter(one -> one.service().replicas() > 0).toList();
         List<Clues> lasting = running.stream()
-                .filter(service -> !isTool(service))
+                .filter(service -> !isTool(service) && !isHelper(service, services))
                 .filter(service -> needs(service, services)
                         .noneMatch(need -> need.condition().equals(Dependency.COMPLETED)))
                 .toList();
@@ -52,7 +53,7 @@ record Guess(List<Clues> services, List<Tier> tiers) {
             boolean sibling =
                     tier.isStore() && chosen.stream().anyMatch(other -> other.product.equals(tier.product));
             boolean worker = !entry.isStore() && tier.calls.stream().anyMatch(chosen::contains);
-            if (sibling || (worker && tier.first().isBuilt())) {
+            if (sibling || (worker && (tier.first().isBuilt() || tier.name().contains("worker")))) {
                 chosen.addAll(tier.reach());
             }
         }
@@ -67,6 +68,17 @@ record Guess(List<Clues> services, List<Tier> tiers) {
     private static boolean isTool(Clues service) {
         return Stream.of(service.name().toLowerCase(Locale.ROOT), service.image())
                 .anyMatch(name -> TOOL.matcher(name).find());
+    }
+
+    /** A service that waits for another, and either runs a setup script or has an image named after the other's. */
+    private static boolean isHelper(Clues service, List<Clues> services) {
+        boolean script = service.ports().isEmpty() && SCRIPT.matcher(service.command()).find();
+        return services.stream()
+                .filter(other -> needs(other, List.of(service)).findAny().isPresent())
+                .anyMatch(other -> script
+                        || (!other.image().isEmpty()
+                                && !service.isBuilt()
+                                && service.image().matches(Pattern.quote(other.image()) + "-?(?!slave|replica)[a-z]+")));
     }
 
     private static Stream<Dependency> needs(Clues needed, List<Clues> services) {

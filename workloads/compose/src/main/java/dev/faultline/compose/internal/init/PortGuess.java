@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 record PortGuess(int number, boolean doubtful) {
     private static final Pattern LISTENS =
-            Pattern.compile("(?m)(?:^(?:bind|listen) +(?:\\S*:)?|^(?:HTTP_|SERVER_|APP_)?PORT=|--port[ =])(\\d{1,5})\\b");
+            Pattern.compile("(?m)(?:^(?:bind|listen) +(?:\\S*:)?|^(?:HTTP_|SERVER_|APP_)?PORT=|_URLS=http://[+*]:|--port[ =])(\\d{1,5})\\b");
 
     /** @param all the tiers of the file, whose settings may name the port */
     static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all) {
@@ -37,7 +37,11 @@ record PortGuess(int number, boolean doubtful) {
                 .flatMap(caller -> caller.first().portsOf(service).stream())
                 .findFirst();
         return dialed.map(port -> new PortGuess(port, false))
-                .or(() -> Stream.concat(open.stream().filter(PortGuess::isHttp), open.stream())
+                .or(() -> Stream.of(
+                                open.stream().filter(PortGuess::isHttp),
+                                service.portsOf(service).stream().filter(open::contains),
+                                open.stream())
+                        .flatMap(ports -> ports)
                         .findFirst()
                         .map(port -> new PortGuess(port, open.size() > 1)));
     }
