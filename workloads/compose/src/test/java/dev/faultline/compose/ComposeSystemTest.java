@@ -375,7 +375,7 @@ class ComposeSystemTest {
 
     /** Those that users can begin with, beside the Dockerfiles of what runs in them. */
     @ParameterizedTest
-    @ValueSource(strings = {"etcd", "mongodb", "nats", "postgres", "redis", "zookeeper"})
+    @ValueSource(strings = {"consul", "etcd", "mongodb", "nats", "postgres", "redis", "zookeeper"})
     void the_files_that_are_kept_as_examples_are_short_and_are_systems(String name) throws IOException {
         Path file = Path.of("../src/it/compose", name, "compose.yaml")
                 .toAbsolutePath()

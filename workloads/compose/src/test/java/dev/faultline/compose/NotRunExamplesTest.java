@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** All that can be known of the examples without their images. */
 class NotRunExamplesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"cockroachdb", "consul", "tikv"})
+    @ValueSource(strings = {"cockroachdb", "tikv"})
     void each_says_that_it_was_not_run_and_makes_a_test_of_three_nodes(String name) throws IOException {
         Path file = Path.of("../src/it/compose/not-run", name, "compose.yaml")
                 .toAbsolutePath()

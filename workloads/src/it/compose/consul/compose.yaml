@@ -1,0 +1,21 @@
+# Three Consul servers, tested through the HTTP API of their key-value store. Run ./build-image first.
+#   READS=stale  Each server answers from its own copy, so a partitioned server returns old values.
+# Consul's conditional write compares an index and not the value, so this client declares no cas.
+x-server: &server
+  image: faultline/example-consul
+  command: >-
+    consul agent -server -bootstrap-expect=3 -data-dir=/data -client=0.0.0.0
+    -retry-join=a -retry-join=b -retry-join=c -retry-interval=1s
+    -hcl=disable_update_check=true -hcl=performance{raft_multiplier=1}
+  volumes: [/data]
+services: {a: *server, b: *server, c: *server}
+x-faultline:
+  port: 8500
+  peer-ports: 8300
+  leader: {url: "http://{host}:8500/v1/agent/self", holds: '"leader":"true"'}
+  once: until consul operator raft list-peers; do sleep 0.2; done
+  data: /data
+  client:
+    register:
+      read: {request: "GET /v1/kv/faultline/{key}?raw&${READS:-consistent}", absent: 404}
+      write: {request: "PUT /v1/kv/faultline/{key} {value}", ok: $$=true}
