@@ -37,6 +37,7 @@ import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.judge.DamagedData;
 import dev.faultline.harness.run.judge.Earlier;
 import dev.faultline.harness.run.judge.Ending;
+import dev.faultline.harness.run.judge.FirstErrors;
 import dev.faultline.harness.run.judge.HistoryWindow;
 import dev.faultline.harness.run.judge.Logs;
 import dev.faultline.harness.run.judge.NamedVerdict;
@@ -128,7 +129,7 @@ public final class Judge {
         boolean asked = Files.exists(folder.asked());
         Judgement checked = new Judgement(List.of(
                 Substance.find(workload.checker(options), history),
-                new Stats(asked ? Set.of() : workload.functions(options)).find(history),
+                FirstErrors.addTo(new Stats(asked ? Set.of() : workload.functions(options)).find(history), history),
                 Logs.judge(folder, logPatterns(faults)),
                 vacuity(folder, test, history, earlier, faults, asked)));
         checked = DamagedData.find(history).map(checked::with).orElse(checked);

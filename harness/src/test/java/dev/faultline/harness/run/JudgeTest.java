@@ -442,6 +442,12 @@ class JudgeTest {
     }
 
     @Test
+    void the_first_error_of_an_operation_that_never_succeeded_is_shown() throws IOException {
+        store(healthy().unknown(9, 2200, 2210, "cas", List.of("a", List.of(7L, 8L))), faults(proved()));
+        assertThat(judge().sentence()).isEqualTo("0 of 1 cas operations succeeded (first error of cas: no answer)");
+    }
+
+    @Test
     void a_run_cut_off_in_mid_line_is_judged_up_to_there() throws IOException {
         store(stale(), new FaultsRecord(List.of(proved()), null, List.of()));
         Files.writeString(folder.history(), "{:index 12, :type :ok, :proc", StandardOpenOption.APPEND);

@@ -90,6 +90,10 @@ final class Missing {
                     "Give the checker more memory or time: run ./faultline check "
                             + Command.quoted(run.path() + "/history.edn")
                             + " with --memory and --time-limit. Or make the history easier to check: use fewer clients, and a longer --op-timeout so that fewer outcomes are unknown.");
+        } else if (found.details().containsKey("unknown transfers")) {
+            add(
+                    what,
+                    "The check of the final balances needs fresh final reads and few transfers of unknown outcome. Use a longer --op-timeout, fewer clients or a shorter run.");
         } else if (found.sentence().startsWith("no ")) { // no read was answered ...
             add(
                     what,
