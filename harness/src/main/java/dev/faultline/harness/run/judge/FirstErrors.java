@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.sanity.Stats;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.harness.client.TakesOperations;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,6 +25,7 @@ public final class FirstErrors {
         history.operations().forEach(operation -> {
             if (operation.outcome() == Outcome.INFO
                     && operation.error() instanceof String error
+                    && !error.startsWith(TakesOperations.UNREAD_REPLY) // The verdict quotes these already.
                     && counts.getOrDefault(operation.function(), Stats.Counts.NONE).ok() == 0) {
                 errors.putIfAbsent(operation.function(), error);
             }
