@@ -41,7 +41,9 @@ class HuntCommandIT {
         HuntRecord.Finding finding = record(ended).finding();
         assertThat(results.resolve("junit.xml"))
                 .content()
-                .contains("<failure message=\"INVALID", "again:  " + finding.round().command());
+                .contains(
+                        "<failure message=\"INVALID",
+                        "again:  " + finding.round().command());
         assertThat(finding.recurred()).isTrue();
         assertThat(finding.optionalFaults()).containsExactly("disk:lose");
         assertThat(Path.of(finding.round().run(), "report.html")).exists();

@@ -62,7 +62,9 @@ class ListCommandTest {
 
     @Test
     void a_part_can_be_listed_alone() {
-        assertThat(Terminal.run("list", "faults").out()).startsWith("faults").hasSize(1 + Faults.WITH_COMBINED.size() + TierFaults.KINDS.size());
+        assertThat(Terminal.run("list", "faults").out())
+                .startsWith("faults")
+                .hasSize(1 + Faults.WITH_COMBINED.size() + TierFaults.KINDS.size());
     }
 
     @Test

@@ -60,8 +60,8 @@ class RunningServiceTest {
     void oneFailedRequestBreaksAnObjectiveAndTheUrlsSecretIsNotStored() throws IOException {
         fails = request -> request == 5;
 
-        Terminal.Ended ended = run(
-                "/health?sig=s1gnature7", "--time-limit 1 --rate 200 --op-timeout 20 --objective indeterminate<1");
+        Terminal.Ended ended =
+                run("/health?sig=s1gnature7", "--time-limit 1 --rate 200 --op-timeout 20 --objective indeterminate<1");
 
         assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.INVALID);
         assertThat(requests).containsOnly("/health?sig=s1gnature7");

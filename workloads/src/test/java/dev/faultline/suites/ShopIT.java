@@ -41,7 +41,8 @@ class ShopIT {
         String app = "{environment: {" + setting + "}}";
         Path override =
                 Files.writeString(results.resolve("setting.yaml"), "services: {app1: " + app + ", app2: " + app + "}");
-        List<String> words = new ArrayList<>(List.of("run", "--system=" + SHOP.resolve("compose.yaml") + "," + override));
+        List<String> words =
+                new ArrayList<>(List.of("run", "--system=" + SHOP.resolve("compose.yaml") + "," + override));
         words.addAll(List.of((options + " --op-timeout 3s --seed 1").split(" ", -1)));
         return Harness.run(results, words.toArray(String[]::new));
     }
@@ -63,7 +64,9 @@ class ShopIT {
                 run("W: '1'", "--workload set --rate 40 --faults partition@db:leader --fault-hold 10s --time-limit 25");
 
         assertThat(run.exitCode()).as(run.output()).isOne();
-        assertThat(run.output()).contains("were lost").containsPattern("F1 \\(partition mongo\\d \\| mongo\\d mongo\\d\\)");
+        assertThat(run.output())
+                .contains("were lost")
+                .containsPattern("F1 \\(partition mongo\\d \\| mongo\\d mongo\\d\\)");
     }
 
     @Test

@@ -2,11 +2,11 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeAll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +49,9 @@ class TierFaultsIT {
         assertThat(history())
                 .filteredOn(line -> line.contains("status 502") || line.contains("RemoteDisconnected"))
                 .hasSize(2 * 2);
-        assertThat(history()).filteredOn(line -> line.contains("\"status 418\"")).hasSize(2 * 3);
+        assertThat(history())
+                .filteredOn(line -> line.contains("\"status 418\""))
+                .hasSize(2 * 3);
         assertThat(run.output()).contains("2 were held for at least 900 ms");
     }
 

@@ -76,10 +76,12 @@ final class NamedCheckers {
                 checker = given.isSo("in-order") ? checker.inOrder() : checker;
                 return given.isSo("redelivers") ? checker.redelivers() : checker;
             })),
-            Map.entry("bank", Known.ofEachKey(Set.of("total", "overdrafts", "accounts", "balance", "final-balances"), given -> {
-                BankChecker checker = bank(given);
-                return given.isSo("overdrafts") ? checker.overdrafts() : checker;
-            })),
+            Map.entry(
+                    "bank",
+                    Known.ofEachKey(Set.of("total", "overdrafts", "accounts", "balance", "final-balances"), given -> {
+                        BankChecker checker = bank(given);
+                        return given.isSo("overdrafts") ? checker.overdrafts() : checker;
+                    })),
             Map.entry("counter-bounds", Known.ofEachKey(Set.of("initial", "reads"), given -> {
                 CounterBoundsChecker checker =
                         new CounterBoundsChecker().startingAt(Objects.requireNonNullElse(given.number("initial"), 0L));

@@ -78,19 +78,18 @@ final class FinalBalances {
         if (lastOfNode.isEmpty()) {
             return Verdict.unknown("the final balances are unknown: no read succeeded after the last transfer");
         }
-        List<FinalRead> finals = lastOfNode.values().stream().map(FinalRead::new).toList();
+        List<FinalRead> finals =
+                lastOfNode.values().stream().map(FinalRead::new).toList();
         Set<Fit> fits = finals.stream().map(read -> read.fit).collect(Collectors.toSet());
         if (fits.contains(Fit.OUT_OF_BUDGET)) {
-            return Verdict.unknown("the search for transfers that explain the final balances ran out of steps; "
-                    + tooManyUnknown());
+            return Verdict.unknown(
+                    "the search for transfers that explain the final balances ran out of steps; " + tooManyUnknown());
         }
         if (fits.size() > 1) {
             return Verdict.unknown("the final balances match the transfers on some nodes but not on others,"
                     + " whose reads may be stale");
         }
-        return fits.contains(Fit.NO)
-                ? Verdict.invalid(finals.get(0).witness())
-                : unlessHidden(finals.get(0), details);
+        return fits.contains(Fit.NO) ? Verdict.invalid(finals.get(0).witness()) : unlessHidden(finals.get(0), details);
     }
 
     /** Balances that match prove little if they would also match with a transfer applied twice. */
@@ -174,11 +173,12 @@ final class FinalBalances {
             List<Transfer> shown = (explaining.isEmpty() ? resent : explaining)
                     .stream().limit(SHOWN_MAX).toList();
             if (!explaining.isEmpty()) {
-                story.add("the balances match if the resent transfer of " + explaining.get(0).words()
-                        + " was applied twice");
+                story.add("the balances match if the resent transfer of "
+                        + explaining.get(0).words() + " was applied twice");
             } else if (!resent.isEmpty()) {
                 story.add(count(resent.size(), "transfer") + " succeeded only after being sent again, and may have been"
-                        + " applied more than once; the first moved " + resent.get(0).words());
+                        + " applied more than once; the first moved "
+                        + resent.get(0).words());
             }
             List<Cited> cited = new ArrayList<>();
             cited.add(Cited.symptom(read, "shows balances that the transfers do not explain"));

@@ -176,7 +176,8 @@ class FinalBalancesTest {
     void hundreds_of_unknown_transfers_are_searched_and_a_small_budget_gives_no_answer() {
         Random random = new Random(1);
         long[] changes = new long[8];
-        List<Move> moves = IntStream.range(0, 300).mapToObj(i -> draw(random, 8)).toList();
+        List<Move> moves =
+                IntStream.range(0, 300).mapToObj(i -> draw(random, 8)).toList();
         moves.forEach(move -> apply(changes, move, random.nextInt(2)));
         List<Long> wanted = Arrays.stream(changes).boxed().toList();
         assertThat(new TransferSubsets(8, moves, 1_000_000).fit(wanted, 1_000_000))

@@ -90,10 +90,7 @@ public final class DockerSource implements ProviderSource {
         return new Progress() {
             @Override
             public void done(Step step) {
-                steps.step(
-                        step.name(),
-                        step.cached() ? "cached: " + step.detail() : step.detail(),
-                        step.millis());
+                steps.step(step.name(), step.cached() ? "cached: " + step.detail() : step.detail(), step.millis());
             }
 
             @Override

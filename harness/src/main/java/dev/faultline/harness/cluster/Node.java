@@ -40,7 +40,9 @@ public record Node(String name, String address, Shell shell, Way way, Topology.@
 
     /** The port on which its service takes clients; empty if it has no service, or the service has no such port. */
     public Optional<Integer> clientPort() {
-        return member == null ? Optional.empty() : member.ports().client().stream().findFirst();
+        return member == null
+                ? Optional.empty()
+                : member.ports().client().stream().findFirst();
     }
 
     /** {@code http://address:port}, as its peers use it. */

@@ -34,6 +34,7 @@ record Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold, List<
     public Fault draw(String shape, Site site, Dice dice) {
         return whole.draw(shape, site, dice);
     }
+
     @Override
     public String name() {
         return whole.name();

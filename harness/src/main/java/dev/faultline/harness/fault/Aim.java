@@ -64,7 +64,9 @@ public final class Aim {
         List<Aim> aims = new ArrayList<>();
         Stream.of(Target.values()).forEach(target -> aims.addAll(inEachGroup(target, topology)));
         topology.groups().stream()
-                .filter(group -> kind.actsOnLinks() && Traffic.replicates(group) && topology.groups().size() > 1)
+                .filter(group -> kind.actsOnLinks()
+                        && Traffic.replicates(group)
+                        && topology.groups().size() > 1)
                 .forEach(group -> aims.add(known("group:" + group.name(), topology)));
         List<String> zones = Selection.zones(topology);
         zones.stream().filter(zone -> zones.size() > 1).forEach(zone -> aims.add(known(zone, topology)));
@@ -95,7 +97,9 @@ public final class Aim {
     }
 
     private static Optional<Target> plain(String word) {
-        return Stream.of(Target.values()).filter(target -> target.word().equals(word)).findFirst();
+        return Stream.of(Target.values())
+                .filter(target -> target.word().equals(word))
+                .findFirst();
     }
 
     private static Selection selection(String option, String name, Topology topology, List<String> nodes) {
@@ -111,8 +115,7 @@ public final class Aim {
     }
 
     private static List<String> allowed(Topology topology) {
-        return Stream.concat(
-                        Stream.of(Target.values()).map(Target::word).sorted(), Selection.listed(topology).stream())
+        return Stream.concat(Stream.of(Target.values()).map(Target::word).sorted(), Selection.listed(topology).stream())
                 .toList();
     }
 
@@ -150,7 +153,9 @@ public final class Aim {
     boolean allows(FaultKind kind, String shape) {
         List<String> nodes = topology.members().stream().map(Member::node).toList();
         return nodes.isEmpty()
-                || draw(kind, shape, nodes, List.of(), new Seed(0).dice()).shape().equals(shape);
+                || draw(kind, shape, nodes, List.of(), new Seed(0).dice())
+                        .shape()
+                        .equals(shape);
     }
 
     /** @param leaders the known leaders; any member stands in for one that is not known */

@@ -53,7 +53,9 @@ record AimedFault(Form form, Fields entry, SortedSet<String> roles, Fault exampl
     }
 
     private static List<String> withOtherLeaders(String leader, Topology topology) {
-        return Stream.concat(Stream.of(leader), topology.groups().stream().map(group -> group.nodes().get(0)))
+        return Stream.concat(
+                        Stream.of(leader),
+                        topology.groups().stream().map(group -> group.nodes().get(0)))
                 .toList();
     }
 

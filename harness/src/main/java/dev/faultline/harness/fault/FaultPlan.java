@@ -80,7 +80,8 @@ public record FaultPlan(List<PlanEntry> faults, Duration gap, Duration patience,
         for (FaultKind kind : kinds) {
             for (String shape : kind.shapes().stream().flatMap(List::stream).toList()) {
                 Seed own = seed.fork("fault " + plan.size());
-                FaultKind aimed = kind.aims().isEmpty() ? kind : kind.aimedAt(List.of(aimFor(kind, shape, plan.size())));
+                FaultKind aimed =
+                        kind.aims().isEmpty() ? kind : kind.aimedAt(List.of(aimFor(kind, shape, plan.size())));
                 plan.add(new Planned(plan.size() + 1, aimed, shape, Target.ONE, kind.hold(), own));
             }
         }

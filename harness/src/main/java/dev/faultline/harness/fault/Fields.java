@@ -244,7 +244,8 @@ public final class Fields {
                 throw complaint(
                         at,
                         where,
-                        "no link \"" + text + "\" (such as n1->n2, between two of " + String.join(", ", places()) + ")");
+                        "no link \"" + text + "\" (such as n1->n2, between two of " + String.join(", ", places())
+                                + ")");
             }
             Stream.of(ends).forEach(end -> requireName(end, true, at, where));
             List<String> from = resolve(ends[0], List.of(), at, where);
@@ -315,12 +316,16 @@ public final class Fields {
     }
 
     private boolean isName(String name, boolean allowOthers) {
-        return isOthers(name) ? allowOthers : roles.contains(name) || !fixed(name).isEmpty();
+        return isOthers(name)
+                ? allowOthers
+                : roles.contains(name) || !fixed(name).isEmpty();
     }
 
     private boolean isOthers(String name) {
         return name.equals(OTHERS)
-                || roles.selection(name).filter(found -> found.part() == Selection.Part.OTHERS).isPresent();
+                || roles.selection(name)
+                        .filter(found -> found.part() == Selection.Part.OTHERS)
+                        .isPresent();
     }
 
     /** The nodes of a name that means the same throughout a run; empty for any other name. */
@@ -338,7 +343,8 @@ public final class Fields {
 
     /** The names of nodes, services, groups and zones, for a message. */
     private List<String> places() {
-        return Stream.concat(nodes.stream(), Selection.listed(topology()).stream()).toList();
+        return Stream.concat(nodes.stream(), Selection.listed(topology()).stream())
+                .toList();
     }
 
     private void requireName(String name, boolean allowOthers, int at, String where) {

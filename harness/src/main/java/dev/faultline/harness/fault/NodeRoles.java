@@ -52,7 +52,14 @@ public record NodeRoles(
             @Nullable String logger,
             Map<Integer, List<String>> targets,
             Set<String> faulty) {
-        this(nodes, leader, logger, targets, faulty, Topology.NONE, Stream.ofNullable(leader).toList());
+        this(
+                nodes,
+                leader,
+                logger,
+                targets,
+                faulty,
+                Topology.NONE,
+                Stream.ofNullable(leader).toList());
     }
 
     /** The same roles in a system with this topology, where the plain {@code leader} is that of the first group that has one. */
@@ -92,7 +99,8 @@ public record NodeRoles(
         String leading = selection.leader(leaders);
         return switch (selection.part()) {
             case LEADER -> node.equals(leading);
-            case FOLLOWER -> leading != null && !node.equals(leading) && selection.pool().contains(node);
+            case FOLLOWER ->
+                leading != null && !node.equals(leading) && selection.pool().contains(node);
             default -> selection.first().contains(node);
         };
     }
@@ -115,7 +123,9 @@ public record NodeRoles(
         List<String> found = selection(name)
                 .map(selection -> selection.part() == Part.FOLLOWER
                         ? follower(selection, beside)
-                        : nodes.stream().filter(node -> includes(selection, node)).toList())
+                        : nodes.stream()
+                                .filter(node -> includes(selection, node))
+                                .toList())
                 .orElseGet(() -> name.equals(LOGGER) ? Stream.ofNullable(logger).toList() : targetsOf(name));
         if (found.isEmpty()) {
             throw new IllegalArgumentException(
@@ -181,7 +191,9 @@ public record NodeRoles(
         boolean contains(String name) {
             return words.contains(name)
                     || (faultNumber(name) > 0 && faultNumber(name) <= faults)
-                    || selection(name).filter(found -> found.part().needsLeader()).isPresent();
+                    || selection(name)
+                            .filter(found -> found.part().needsLeader())
+                            .isPresent();
         }
 
         /** The names for a message. */

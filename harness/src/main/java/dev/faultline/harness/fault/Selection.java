@@ -85,7 +85,9 @@ record Selection(List<String> pool, Part part) {
             return service(name.substring(SERVICE.length()), topology);
         }
         if (name.startsWith(GROUP)) {
-            return topology.group(name.substring(GROUP.length())).map(Group::nodes).orElse(List.of());
+            return topology.group(name.substring(GROUP.length()))
+                    .map(Group::nodes)
+                    .orElse(List.of());
         }
         return topology.group(name).map(Group::nodes).orElseGet(() -> service(name, topology));
     }
@@ -122,7 +124,9 @@ record Selection(List<String> pool, Part part) {
     /** Whether it depends on the leader of a group for which the system reports none. */
     boolean lacksLeader(Topology topology) {
         return part.needsLeader()
-                && topology.groupOf(pool.get(0)).filter(group -> !group.hasLeader()).isPresent();
+                && topology.groupOf(pool.get(0))
+                        .filter(group -> !group.hasLeader())
+                        .isPresent();
     }
 
     /** Its nodes in a schedule, where nothing is random: a part is the first members. */

@@ -41,8 +41,10 @@ record Traffic(Topology topology, List<String> nodes) {
             links.removeIf(link -> targets.contains(link.from()));
         }
         boolean hasClients = targets.stream().allMatch(this::isEntry);
-        Optional<Group> group = topology.groupOf(targets.first()).filter(own -> own.nodes().containsAll(targets));
-        boolean wholeGroup = whole && group.filter(own -> targets.containsAll(own.nodes())).isPresent();
+        Optional<Group> group =
+                topology.groupOf(targets.first()).filter(own -> own.nodes().containsAll(targets));
+        boolean wholeGroup =
+                whole && group.filter(own -> targets.containsAll(own.nodes())).isPresent();
         if (group.filter(Traffic::replicates).isPresent() && !wholeGroup) {
             return new Site(topology, targets, only(group.get().nodes()::contains), true, links, hasClients);
         }
@@ -77,6 +79,7 @@ record Traffic(Topology topology, List<String> nodes) {
         return sender.calls().contains(receiver.name())
                 || (!isEntry(to)
                         && topology.groups().stream()
-                                .noneMatch(any -> !any.equals(receiver) && any.calls().contains(receiver.name())));
+                                .noneMatch(any ->
+                                        !any.equals(receiver) && any.calls().contains(receiver.name())));
     }
 }

@@ -58,8 +58,7 @@ public final class Watch {
                         node -> expected.computeIfPresent(
                                 node.name(),
                                 (name, sight) -> new Sight(
-                                        sight.process(),
-                                        field.cluster().fingerprint(name))));
+                                        sight.process(), field.cluster().fingerprint(name))));
     }
 
     /** Compares the nodes with the expected state and records each difference once. */

@@ -128,7 +128,9 @@ final class ImageSystem
         if (layout.groups().size() > 1) {
             return layout.groups().stream().map(GroupSettings::name).collect(Collectors.joining(", ", "(", ")"));
         }
-        return hosts.containsKey(node) ? layout.of(node.name()).guest().apply(node).image() : SystemUnderTest.super.version(node);
+        return hosts.containsKey(node)
+                ? layout.of(node.name()).guest().apply(node).image()
+                : SystemUnderTest.super.version(node);
     }
 
     @Override
@@ -198,8 +200,8 @@ final class ImageSystem
             return guests.checkFailure(node);
         }
         Ports own = layout.ports(node.name());
-        List<Integer> ports = Stream.concat(own.client().stream(), own.peer().stream())
-                .toList();
+        List<Integer> ports =
+                Stream.concat(own.client().stream(), own.peer().stream()).toList();
         return ports.isEmpty()
                 ? Optional.empty()
                 : Check.listensOn(ports.get(0)).failure(node);
@@ -235,7 +237,9 @@ final class ImageSystem
 
     @Override
     public Duration leaderApart() {
-        return led().limit(1).anyMatch(group -> group.leader().orElseThrow().startsPrograms()) ? LEADERS_APART : Duration.ZERO;
+        return led().limit(1).anyMatch(group -> group.leader().orElseThrow().startsPrograms())
+                ? LEADERS_APART
+                : Duration.ZERO;
     }
 
     @Override
@@ -301,8 +305,9 @@ final class ImageSystem
     }
 
     private Optional<Node> ask(Cluster cluster, GroupSettings group) throws Exception {
-        List<Node> members =
-                layout.nodesOf(group, cluster.names()).stream().map(cluster::node).toList();
+        List<Node> members = layout.nodesOf(group, cluster.names()).stream()
+                .map(cluster::node)
+                .toList();
         return group.leader().orElseThrow().leader(cluster, members);
     }
 

@@ -76,7 +76,9 @@ record Layout(
     Topology topology(List<String> nodes) {
         return new Topology(
                 nodes.stream().flatMap(node -> member(node).stream()).toList(),
-                groups.stream().map(group -> group(group, nodesOf(group, nodes))).toList(),
+                groups.stream()
+                        .map(group -> group(group, nodesOf(group, nodes)))
+                        .toList(),
                 entryAmong(nodes));
     }
 
@@ -94,7 +96,8 @@ record Layout(
     private Optional<Member> member(String node) {
         return members.map(all -> all.apply(node)).map(member -> {
             List<Integer> client = member.ports().client();
-            List<Integer> called = groups.isEmpty() ? List.of() : client.stream().limit(1).toList();
+            List<Integer> called =
+                    groups.isEmpty() ? List.of() : client.stream().limit(1).toList();
             Ports ports = new Ports(client, distinct(Stream.of(member.ports().peer(), called)));
             return new Member(node, member.name(), member.service(), member.zone(), ports);
         });
@@ -119,7 +122,8 @@ record Layout(
         List<Ports> all = Stream.concat(entryAmong(first).stream(), first.stream())
                 .map(this::ports)
                 .toList();
-        return new Ports(distinct(all.stream().map(Ports::client)), distinct(all.stream().map(Ports::peer)));
+        return new Ports(
+                distinct(all.stream().map(Ports::client)), distinct(all.stream().map(Ports::peer)));
     }
 
     private static List<Integer> distinct(Stream<List<Integer>> ports) {
@@ -133,7 +137,8 @@ record Layout(
             return given.map(hosts -> hosts.apply(node)).orElse(HostSettings.PLAIN);
         }
         Member member = member(node).orElseThrow();
-        List<String> aliases = Stream.of(member.name(), member.service(), node).distinct().toList();
+        List<String> aliases =
+                Stream.of(member.name(), member.service(), node).distinct().toList();
         return new HostSettings(member.name(), aliases, List.of(), List.of(), List.of(), List.of(), Map.of());
     }
 }

@@ -44,7 +44,8 @@ public interface LeaderFinder {
             public Optional<Node> leader(Cluster cluster, List<Node> members) {
                 return cluster.map(members, node -> answer(told, node)).stream()
                         .flatMap(Optional::stream)
-                        .flatMap(name -> members.stream().filter(node -> node.name().equals(name)))
+                        .flatMap(name ->
+                                members.stream().filter(node -> node.name().equals(name)))
                         .findFirst();
             }
         };

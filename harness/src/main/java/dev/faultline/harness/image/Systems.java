@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -279,8 +278,8 @@ public final class Systems {
     public Systems group(String group, int count, Systems settings) {
         int most = NodeRange.ANY.most();
         if (count < 1 || count > most - counted.size()) {
-            throw new IllegalArgumentException("group: each group needs a node, and all together can have at most " + most
-                    + "; " + group + " has " + count);
+            throw new IllegalArgumentException("group: each group needs a node, and all together can have at most "
+                    + most + "; " + group + " has " + count);
         }
         for (int replica = 1; replica <= count; replica++) {
             String member = replica == 1 ? group : group + "-" + replica;
@@ -295,11 +294,13 @@ public final class Systems {
     /** Like {@link #group(String, int, Systems)}, for the nodes on which these services run according to {@link #members}. */
     public Systems group(String group, List<String> services, Systems settings) {
         if (!group.matches("[A-Za-z0-9][\\w.-]*")) {
-            throw new IllegalArgumentException("group: a name has only letters, digits and _.-, unlike \"" + group + "\"");
+            throw new IllegalArgumentException(
+                    "group: a name has only letters, digits and _.-, unlike \"" + group + "\"");
         }
         if (settings.describesWholeSystem()) {
-            throw new IllegalArgumentException("group: " + group + " can have an image, ports, check, data, leader, quorum,"
-                    + " hosts and calls; give the other settings to the whole system");
+            throw new IllegalArgumentException(
+                    "group: " + group + " can have an image, ports, check, data, leader, quorum,"
+                            + " hosts and calls; give the other settings to the whole system");
         }
         groups.add(settings.asGroup(group, services));
         groupImages.add(settings.images);

@@ -1,10 +1,10 @@
 package dev.faultline.harness.objective;
 
-import java.util.Comparator;
 import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -218,7 +218,8 @@ public final class Judge {
                                 conditions.limit()),
                         conditions.routed() || !workload.canBeRouted(options) || since > 0
                                 ? null
-                                : PinnedClients.warning(service, workload, faults).orElse(null));
+                                : PinnedClients.warning(service, workload, faults)
+                                        .orElse(null));
     }
 
     /** The operations whose success shows that the cluster was available. */
@@ -295,11 +296,13 @@ public final class Judge {
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));
         UnexplainedErrors.unreadReplies(history).ifPresent(causes::add);
         if (causes.isEmpty() && !asked && !workload.changesMembers()) {
-            UnexplainedErrors.finalOutage(service(history), faults, workload.answers()).ifPresent(causes::add);
+            UnexplainedErrors.finalOutage(service(history), faults, workload.answers())
+                    .ifPresent(causes::add);
         }
         Logs.missing(folder, test, system.logs()).ifPresent(causes::add);
-        Verdict verdict =
-                causes.isEmpty() ? Verdict.valid() : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes, test.topology()));
+        Verdict verdict = causes.isEmpty()
+                ? Verdict.valid()
+                : new Unknown(Vacuity.told(causes) + Vacuity.advice(causes, test.topology()));
         long proved = faults.faults().stream()
                 .filter(window -> window.proof() != null && window.proof().proved())
                 .count();

@@ -49,8 +49,8 @@ final class Phases {
         return test.workload()
                 .replicas(test.options())
                 .filter(Replicas::readsAgain)
-                .map(replicas ->
-                        FinalRounds.of(round, replicas.view(), test.clientShape().nodes(), test.recoveryTime()))
+                .map(replicas -> FinalRounds.of(
+                        round, replicas.view(), test.clientShape().nodes(), test.recoveryTime()))
                 .orElse(round);
     }
 

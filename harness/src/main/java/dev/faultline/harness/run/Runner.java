@@ -79,7 +79,10 @@ public final class Runner {
         this.folder = folder;
         this.progress = progress;
         this.levels = new ClientLevels(
-                test.system(), test.workload(), test.options(), test.clientShape().nodes());
+                test.system(),
+                test.workload(),
+                test.options(),
+                test.clientShape().nodes());
         this.connections = Connections.between(test.workload(), test.system(), test.options(), levels, folder);
         this.clock = clock;
         this.leaveRunning = leaveRunning;
@@ -151,7 +154,8 @@ public final class Runner {
             }
             start(field, requests);
             if (execution.isRealTime() && WarmUp.isWorthIt(test.shape())) {
-                new WarmUp(connections, clock, () -> stopped).before(test.clientShape(), cluster, entry(cluster), progress);
+                new WarmUp(connections, clock, () -> stopped)
+                        .before(test.clientShape(), cluster, entry(cluster), progress);
             }
             gate.await();
             drive(field, execution, requests);
@@ -179,7 +183,11 @@ public final class Runner {
                 .withMembers(node -> test.system().topology(List.of(node)).member(node));
         Provider distant = test.latency() == null ? seeded : seeded.withLatency(test.latency());
         boolean mounts = DiskFault.in(test.plan()) || test.system() instanceof MountsFileSystems;
-        return TierFaults.equip(mounts ? distant.withFailingDisks() : distant, test.plan(), test.system(), test.shape().nodes());
+        return TierFaults.equip(
+                mounts ? distant.withFailingDisks() : distant,
+                test.plan(),
+                test.system(),
+                test.shape().nodes());
     }
 
     /** Elections do not fit into networks that are too slow for them, and whoever chose the network is to think of it. */
@@ -361,7 +369,8 @@ public final class Runner {
         collectLogs(cluster);
         if (leaveRunning) {
             cluster.nodes()
-                    .forEach(node -> progress.step("left", names.of(node.name()) + ": " + cluster.shellCommand(node), since(began)));
+                    .forEach(node -> progress.step(
+                            "left", names.of(node.name()) + ": " + cluster.shellCommand(node), since(began)));
             progress.step("left", "the containers keep running until the next run on Docker", since(began));
             return;
         }

@@ -78,7 +78,8 @@ final class SegmentDemands {
         String faults = active(segment).stream()
                 .map(fault -> fault.name() + " (" + fault.summary() + ")")
                 .collect(Collectors.joining(" and "));
-        String during = faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.though(segment.majority(), topology);
+        String during =
+                faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.though(segment.majority(), topology);
         return Optional.of(new Demand(from, to, segment.majority(), during));
     }
 

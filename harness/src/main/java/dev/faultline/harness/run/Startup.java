@@ -123,6 +123,9 @@ final class Startup {
 
     private String fileName(Node node) {
         SystemUnderTest system = field.system();
-        return NodeLogs.fileName(system.topology(field.cluster().names()), node.name(), system.logs().get(0));
+        return NodeLogs.fileName(
+                system.topology(field.cluster().names()),
+                node.name(),
+                system.logs().get(0));
     }
 }

@@ -1,14 +1,11 @@
 package dev.faultline.harness.run;
 
-import dev.faultline.harness.store.FaultsRecord;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.List;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.BalancingFigures;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RateFigures;
@@ -16,7 +13,10 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

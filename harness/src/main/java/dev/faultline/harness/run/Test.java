@@ -192,7 +192,8 @@ public record Test(
 
     /** To how many of a system's nodes clients connect. */
     static int entryNodes(SystemUnderTest system, int nodes) {
-        List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList();
+        List<String> names =
+                IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList();
         return system.topology(names).entryAmong(names).size();
     }
 

@@ -360,7 +360,9 @@ public final class TestBuilder {
 
     /** Stored replays rely on the default of simulated runs, and the command {@code faults} has no {@code --concurrency}. */
     private boolean hasSingleServerDefault() {
-        return Test.entryNodes(system, nodes) == 1 && !eachOnce && !chosenProvider().equals("sim");
+        return Test.entryNodes(system, nodes) == 1
+                && !eachOnce
+                && !chosenProvider().equals("sim");
     }
 
     private String chosenProvider() {

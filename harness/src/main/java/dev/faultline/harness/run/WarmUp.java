@@ -52,7 +52,8 @@ record WarmUp(Connections connections, Clock clock, BooleanSupplier givenUp) {
         return shape.rate() >= FAST && shape.timeLimit().compareTo(HARNESS.multipliedBy(5)) >= 0;
     }
 
-    void before(Workload.Shape shape, Cluster cluster, List<Node> entry, Progress progress) throws InterruptedException {
+    void before(Workload.Shape shape, Cluster cluster, List<Node> entry, Progress progress)
+            throws InterruptedException {
         if (givenUp.getAsBoolean()) {
             return;
         }

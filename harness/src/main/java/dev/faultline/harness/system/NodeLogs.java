@@ -40,7 +40,9 @@ public final class NodeLogs {
 
     /** The name under which a node's log is kept. In a system with groups, a container's output is named after its service. */
     public static String fileName(Topology topology, String node, String log) {
-        return topology.groups().isEmpty() || log.contains("/") ? Path.of(log).getFileName().toString() : topology.nameOf(node) + ".log";
+        return topology.groups().isEmpty() || log.contains("/")
+                ? Path.of(log).getFileName().toString()
+                : topology.nameOf(node) + ".log";
     }
 
     /** Copies the log of a service that runs beside the nodes to a file. */

@@ -448,8 +448,9 @@ class ScheduleFileTest {
     /** The published schema knows the same faults, shapes and fields as the code. */
     @Test
     void the_schema_is_that_of_the_code() throws IOException {
-        List<Form> forms =
-                Faults.available().stream().flatMap(kind -> kind.forms().stream()).toList();
+        List<Form> forms = Faults.available().stream()
+                .flatMap(kind -> kind.forms().stream())
+                .toList();
         JsonNode schema = new ObjectMapper().readTree(ScheduleFile.class.getResourceAsStream("schedule.schema.json"));
         assertThat(schema.at("/properties/version/enum/1").asInt()).isEqualTo(ScheduleFile.VERSION);
         assertThat(schema.at("/properties/faults/items/oneOf").findValuesAsText("$ref"))

@@ -21,7 +21,8 @@ class UnexplainedErrorsTest {
         for (int second = 0; second < outcomes.length(); second++) {
             String ended = outcomes.charAt(second) == '+' ? ":ok" : ":fail :error \"" + error + "\"";
             for (String type : new String[] {":invoke", ended}) {
-                text.append("{:process 0 :f :read :value nil :time " + second * 1_000_000_000L + " :type " + type + "}\n");
+                text.append(
+                        "{:process 0 :f :read :value nil :time " + second * 1_000_000_000L + " :type " + type + "}\n");
             }
         }
         return History.read(Files.writeString(folder.resolve("history.edn"), text));

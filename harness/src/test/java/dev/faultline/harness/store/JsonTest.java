@@ -134,7 +134,8 @@ class JsonTest {
         Json.write(file, Json.read(file, TestRecord.class));
         assertThat(Json.read(file, TestRecord.class).topology())
                 .isEqualTo(new Topology(
-                        List.of(new Topology.Member("n1", "db-2", "db", null, Ports.client(1).peer(2))),
+                        List.of(new Topology.Member(
+                                "n1", "db-2", "db", null, Ports.client(1).peer(2))),
                         List.of(new Topology.Group("store", List.of("n1"), 1, List.of(), true)),
                         List.of("n1")));
     }

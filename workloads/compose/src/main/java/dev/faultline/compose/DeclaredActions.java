@@ -39,7 +39,9 @@ final class DeclaredActions {
 
     private Action action(Setting entry) {
         entry.allow(KEYS);
-        if (Faults.find(entry.name()).filter(kind -> !TierFaults.KINDS.contains(kind)).isPresent()) {
+        if (Faults.find(entry.name())
+                .filter(kind -> !TierFaults.KINDS.contains(kind))
+                .isPresent()) {
             throw entry.wrong("is the name of a kind of fault; choose another name");
         }
         boolean maintenance = entry.need("type").oneOf("maintenance", "fault").equals("maintenance");

@@ -63,7 +63,9 @@ record Group(
             }
             boolean called = entries.stream().anyMatch(caller -> calls(caller).contains(group.name()));
             int members = nodes.stream().mapToInt(Service::replicas).sum();
-            group.get("quorum").filter(quorum -> quorum.text().matches("\\d+")).ifPresent(quorum -> quorum.number(1, members));
+            group.get("quorum")
+                    .filter(quorum -> quorum.text().matches("\\d+"))
+                    .ifPresent(quorum -> quorum.number(1, members));
             groups.add(read(group, nodes, new GroupPorts(group, nodes, true, called), leaderTimeout, true));
         }
         return groups;
@@ -85,7 +87,8 @@ record Group(
         }
     }
 
-    private static Group read(Setting group, List<Service> nodes, GroupPorts ports, Optional<Duration> leaderTimeout, boolean isGroup) {
+    private static Group read(
+            Setting group, List<Service> nodes, GroupPorts ports, Optional<Duration> leaderTimeout, boolean isGroup) {
         Optional<LeaderTest> leader = group.get("leader", probe -> LeaderTest.of(probe, leaderTimeout));
         return new Group(
                 group,

@@ -44,7 +44,8 @@ final class GroupPorts {
         Map<String, Ports> ports = new LinkedHashMap<>();
         for (Service service : services) {
             Optional<Integer> port = clients.getOrDefault(service.name(), Optional.empty());
-            List<Integer> client = Stream.concat(port.stream(), probed.stream()).distinct().toList();
+            List<Integer> client =
+                    Stream.concat(port.stream(), probed.stream()).distinct().toList();
             List<Integer> peer = given("peer-ports", service)
                     .map(all -> all.each().stream().map(GroupPorts::number).toList())
                     .orElseGet(() -> exposed(alike ? services : List.of(service)).stream()
@@ -69,7 +70,9 @@ final class GroupPorts {
         String choice = exposed.stream().map(String::valueOf).collect(Collectors.joining(", "));
         throw others.orElse(group)
                 .wrong("port is missing: set the port "
-                        + (named || others.isPresent() ? "on which " + service.name() + " serves" : "that clients connect to")
+                        + (named || others.isPresent()
+                                ? "on which " + service.name() + " serves"
+                                : "that clients connect to")
                         + (exposed.isEmpty() ? "" : ", which may be one of " + choice)
                         + (named ? ", or none" : ""));
     }
@@ -85,7 +88,10 @@ final class GroupPorts {
     }
 
     private static List<Integer> exposed(List<Service> services) {
-        return services.stream().flatMap(service -> service.ports().stream()).distinct().toList();
+        return services.stream()
+                .flatMap(service -> service.ports().stream())
+                .distinct()
+                .toList();
     }
 
     private static int number(Setting port) {

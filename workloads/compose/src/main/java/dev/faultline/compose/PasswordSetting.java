@@ -27,7 +27,8 @@ final class PasswordSetting {
                 .filter(value -> !value.isEmpty())
                 .or(() -> Optional.ofNullable(variables.get(variable.text() + "_FILE"))
                         .map(path -> new GivenFiles(file.top()).of(service.at()).get(path))
-                        .map(given -> WrittenText.of(given.file(), given.file().toString()).stripTrailing()))
+                        .map(given -> WrittenText.of(given.file(), given.file().toString())
+                                .stripTrailing()))
                 .orElseThrow(() -> variable.wrong(
                         name + " gets no value for " + variable.text() + " from environment, env_file or secrets"));
     }

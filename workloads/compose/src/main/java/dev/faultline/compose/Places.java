@@ -32,8 +32,10 @@ final class Places {
         });
         this.anyNumber = nodes.size() == 1;
         if (inTurn.size() > NODES_MAX) {
-            throw nodes.get(0).at().wrong("there can be at most " + NODES_MAX + " nodes, not " + inTurn.size()
-                    + "; leave the services that need no faults out of nodes, and they run beside the nodes");
+            throw nodes.get(0)
+                    .at()
+                    .wrong("there can be at most " + NODES_MAX + " nodes, not " + inTurn.size()
+                            + "; leave the services that need no faults out of nodes, and they run beside the nodes");
         }
     }
 

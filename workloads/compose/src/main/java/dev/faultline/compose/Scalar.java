@@ -118,8 +118,8 @@ record Scalar(List<String> path, Setting setting, String written, String before)
             found.add(new Secret.Found(Secret.of(parts[0].replaceFirst("^-+", ""), parts[1]), parts[0].length() + 1));
         }
         // A placeholder of the HTTP client, as in "Idempotency-Key: {id}", is not a secret.
-        found.removeIf(one -> path.get(0).equals(ComposeFile.SECTION)
-                && one.secret().value().matches("\\{[a-z]+}"));
+        found.removeIf(one ->
+                path.get(0).equals(ComposeFile.SECTION) && one.secret().value().matches("\\{[a-z]+}"));
         return found;
     }
 }

@@ -100,8 +100,10 @@ final class StartOrder implements Before, Once {
     }
 
     private Optional<String> failedProbe(Node node) throws Exception {
-        Optional<Integer> port = places.member(node.name()).ports().client().stream().findFirst();
-        Optional<String> closed = port.isEmpty() ? Optional.empty() : Check.listensOn(port.get()).failure(node);
+        Optional<Integer> port =
+                places.member(node.name()).ports().client().stream().findFirst();
+        Optional<String> closed =
+                port.isEmpty() ? Optional.empty() : Check.listensOn(port.get()).failure(node);
         return closed.or(() -> Guests.of(cluster(node)).checkFailure(node));
     }
 

@@ -1,8 +1,8 @@
 package dev.faultline.compose;
 
-import dev.faultline.clients.command.Command;
 import dev.faultline.clients.ClientKind;
 import dev.faultline.clients.ClientKinds;
+import dev.faultline.clients.command.Command;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.yaml.Project;
@@ -76,14 +76,18 @@ record Trial(
         TimeLimits limits = TimeLimits.of(section);
         List<Group> groups = Group.of(section, file.services(), limits.leader());
         List<Service> nodes = file.services().values().stream()
-                .filter(service -> groups.stream().anyMatch(group -> group.services().contains(service)))
+                .filter(service ->
+                        groups.stream().anyMatch(group -> group.services().contains(service)))
                 .toList();
         boolean grouped = section.get("groups").isPresent();
         List<OnceUp> once = new ArrayList<>();
         for (Group group : grouped ? groups : List.<Group>of()) {
-            group.at().get("once", step -> OnceUp.of(step, file.services(), nodes, group.services())).ifPresent(once::add);
+            group.at()
+                    .get("once", step -> OnceUp.of(step, file.services(), nodes, group.services()))
+                    .ifPresent(once::add);
         }
-        section.get("once", step -> OnceUp.of(step, file.services(), nodes, nodes)).ifPresent(once::add);
+        section.get("once", step -> OnceUp.of(step, file.services(), nodes, nodes))
+                .ifPresent(once::add);
         Map<String, Ports> ports = new LinkedHashMap<>();
         groups.forEach(group -> ports.putAll(group.ports()));
         Ports entered = entryPorts(section, grouped ? groups : List.of(), ports);
@@ -112,9 +116,12 @@ record Trial(
         if (entry.isEmpty() && groups.size() > 1) {
             throw section.wrong("entry is missing: name the group or service that clients connect to" + allowed);
         }
-        Map<String, Ports> entered = entry.isEmpty() ? ports : choices.get(entry.get().text());
+        Map<String, Ports> entered =
+                entry.isEmpty() ? ports : choices.get(entry.get().text());
         if (entered == null) {
-            throw entry.get().wrong("must be a group or a service that is a node" + allowed + ", not " + entry.get().text());
+            throw entry.get()
+                    .wrong("must be a group or a service that is a node" + allowed + ", not "
+                            + entry.get().text());
         }
         entered.forEach((service, own) -> {
             if (own.client().isEmpty()) {
@@ -134,7 +141,8 @@ record Trial(
         } catch (IllegalArgumentException e) {
             throw client.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: ", ""));
         }
-        ClientKind restarted = section.get("client-restart", when -> restarting(kind, when)).orElse(kind);
+        ClientKind restarted =
+                section.get("client-restart", when -> restarting(kind, when)).orElse(kind);
         return section.get("workloads").map(known -> knowing(restarted, known)).orElse(restarted);
     }
 

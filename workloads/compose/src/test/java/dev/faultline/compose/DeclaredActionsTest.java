@@ -24,13 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DeclaredActionsTest {
-    private static final Node NODE =
-            new Node(
-                    "n2",
-                    "n2.test",
-                    null,
-                    port -> InetSocketAddress.createUnresolved("localhost", port + 1),
-                    new Topology.Member("n2", "db-2", "db", null, Ports.client(7000)));
+    private static final Node NODE = new Node(
+            "n2",
+            "n2.test",
+            null,
+            port -> InetSocketAddress.createUnresolved("localhost", port + 1),
+            new Topology.Member("n2", "db-2", "db", null, Ports.client(7000)));
 
     @TempDir
     Path folder;

@@ -71,7 +71,8 @@ class DraftTest {
               kafka2: {image: apache/kafka, expose: [9093], environment: {KAFKA_LISTENERS: "PLAINTEXT://:9093"}}
               kafka-ui: {image: kafka-ui, expose: [8080]}
             """))
-                .contains("nodes: [kafka1, kafka2]\n", "port: {kafka1: 9092, kafka2: 9093}\n", "options: {brokers: 2}\n");
+                .contains(
+                        "nodes: [kafka1, kafka2]\n", "port: {kafka1: 9092, kafka2: 9093}\n", "options: {brokers: 2}\n");
     }
 
     @Test

@@ -56,7 +56,8 @@ class GroupsTest {
                         new Member("n1", "db1", "db1", "a", Ports.client(7001).peer(7001)),
                         new Member("n2", "db2", "db2", null, Ports.client(7002).peer(7002)),
                         new Member("n3", "app", "app", null, Ports.client(8080).peer(8080)),
-                        new Member("n4", "app-2", "app", null, Ports.client(8080).peer(8080)),
+                        new Member(
+                                "n4", "app-2", "app", null, Ports.client(8080).peer(8080)),
                         new Member("n5", "lb", "lb", null, Ports.client(8000).peer(8000)),
                         new Member("n6", "worker", "worker", null, new Ports(List.of(), List.of())));
         assertThat(topology.groups())

@@ -32,7 +32,9 @@ class InitCasesTest {
                 Files.copy(in, folder.resolve(file));
             }
         }
-        assertThat(Files.writeString(folder.resolve("my-client"), "#!/bin/sh\n").toFile().setExecutable(true))
+        assertThat(Files.writeString(folder.resolve("my-client"), "#!/bin/sh\n")
+                        .toFile()
+                        .setExecutable(true))
                 .isTrue();
         return folder.resolve(name);
     }

@@ -33,7 +33,8 @@ public final class JUnitXml {
 
     private static Stream<TestCase> cases(Tested test) {
         return test.runs().isEmpty()
-                ? Stream.of(TestCase.of(test.name(), Status.SKIPPED, "the time budget ran out before this test started"))
+                ? Stream.of(
+                        TestCase.of(test.name(), Status.SKIPPED, "the time budget ran out before this test started"))
                 : test.runs().stream().map(run -> testCase(test, run));
     }
 

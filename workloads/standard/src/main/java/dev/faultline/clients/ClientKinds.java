@@ -59,7 +59,9 @@ public final class ClientKinds {
     public static ClientKind of(
             @Nullable Object setting, Ports ports, Path folder, Login login, Map<String, String> environment) {
         if (!login.equals(Login.NONE)
-                && !(setting instanceof String url && !isProbe(url) && scheme(url).takesLogin())) {
+                && !(setting instanceof String url
+                        && !isProbe(url)
+                        && scheme(url).takesLogin())) {
             throw loginNotAllowed();
         }
         if (setting instanceof List<?> words) {

@@ -130,7 +130,9 @@ public final class TransferSubsets {
             if (next.index < 0) {
                 return Fit.YES;
             }
-            left -= STEPS_PER_STATE + ranges.length + pairs.get(next.index).flows.size();
+            left -= STEPS_PER_STATE
+                    + ranges.length
+                    + pairs.get(next.index).flows.size();
             if (left < 0) {
                 return Fit.OUT_OF_BUDGET;
             }

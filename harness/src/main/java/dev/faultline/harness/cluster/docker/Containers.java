@@ -187,7 +187,8 @@ final class Containers {
     }
 
     NeighbourContainers neighbours() {
-        return new NeighbourContainers(client, new GuestImages(client)::of, this::nameOf, this::make, prefix, addresses);
+        return new NeighbourContainers(
+                client, new GuestImages(client)::of, this::nameOf, this::make, prefix, addresses);
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {

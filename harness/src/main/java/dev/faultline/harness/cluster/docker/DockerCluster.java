@@ -50,7 +50,11 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
     private int numbersGiven;
 
     private DockerCluster(
-            Containers containers, int count, Ports ports, Function<String, Optional<Topology.Member>> members, Clock clock) {
+            Containers containers,
+            int count,
+            Ports ports,
+            Function<String, Optional<Topology.Member>> members,
+            Clock clock) {
         this.containers = containers;
         this.ports = ports;
         this.members = members;
@@ -69,7 +73,11 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
     }
 
     static DockerCluster of(
-            Containers containers, int count, Ports ports, Function<String, Optional<Topology.Member>> members, Clock clock) {
+            Containers containers,
+            int count,
+            Ports ports,
+            Function<String, Optional<Topology.Member>> members,
+            Clock clock) {
         return new DockerCluster(containers, count, ports, members, clock);
     }
 

@@ -122,7 +122,8 @@ public final class Partition implements FaultKind {
             return draw(site.amongPeers() ? shape : "nodes", site.targets(), site.nodes(), dice);
         }
         List<String> chosen = List.copyOf(site.targets());
-        List<String> rest = site.nodes().stream().filter(n -> !chosen.contains(n)).toList();
+        List<String> rest =
+                site.nodes().stream().filter(n -> !chosen.contains(n)).toList();
         return new Cut(shape, site.targets(), Links.oneWay(rest, chosen), List.of(rest, chosen));
     }
 

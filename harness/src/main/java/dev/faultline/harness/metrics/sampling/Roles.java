@@ -54,7 +54,10 @@ public final class Roles {
     /** Only the members of the group with the leader have a role. */
     private static List<String> members(List<String> nodes, HasLeader system) {
         return system instanceof SystemUnderTest tested
-                ? tested.topology(nodes).leadingGroup().map(Topology.Group::nodes).orElse(nodes)
+                ? tested.topology(nodes)
+                        .leadingGroup()
+                        .map(Topology.Group::nodes)
+                        .orElse(nodes)
                 : nodes;
     }
 

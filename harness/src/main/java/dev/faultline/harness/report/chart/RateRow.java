@@ -30,7 +30,10 @@ final class RateRow {
         for (int cell = 0; cell < cells; cell++) {
             most = Math.max(most, below(cell, FROM_BELOW.length));
         }
-        html.open("div", "class", "row ch rate").open("span", NodeRows.label(name)).leaf("b", name).leaf("small", "per second");
+        html.open("div", "class", "row ch rate")
+                .open("span", NodeRows.label(name))
+                .leaf("b", name)
+                .leaf("small", "per second");
         String top = most == 0 ? "" : Figures.number((double) Math.round(most * 1e9 / (double) axis.cell()));
         html.leaf("span", top, "class", top.isEmpty() ? "" : "yt top").close();
         html.open("div", "class", "tr");

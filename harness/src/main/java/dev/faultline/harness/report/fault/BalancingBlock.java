@@ -32,7 +32,11 @@ public record BalancingBlock(List<BalancingFigures> groups, Topology topology) {
                         group.outages().stream().map(this::row));
             }
         }
-        html.leaf("p", "Times are accurate to 0.1 s. A dash means that a figure could not be measured.", "class", "q small");
+        html.leaf(
+                "p",
+                "Times are accurate to 0.1 s. A dash means that a figure could not be measured.",
+                "class",
+                "q small");
         html.close();
     }
 

@@ -109,7 +109,8 @@ public final class FaultTable {
     }
 
     private String who(FaultsRecord.Window fault) {
-        String leaders = fault.leaders().isEmpty() ? "" : ", leader " + run.names().of(fault.leaders());
+        String leaders =
+                fault.leaders().isEmpty() ? "" : ", leader " + run.names().of(fault.leaders());
         return Shown.cut(fault.kind() + ", " + fault.shape() + leaders, 120);
     }
 

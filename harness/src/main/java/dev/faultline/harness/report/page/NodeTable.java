@@ -50,14 +50,21 @@ final class NodeTable {
     /** Which service each node runs. The stored files use the names of the nodes. */
     void services(Html html) {
         Topology topology = run.test().topology();
-        html.open("div", "class", "scroll").open("table", "class", "nt").open("thead").open("tr");
+        html.open("div", "class", "scroll")
+                .open("table", "class", "nt")
+                .open("thead")
+                .open("tr");
         List.of("service", "node", "group", "zone").forEach(column -> html.leaf("th", column));
         html.close().close().open("tbody");
         for (Topology.Member member : topology.members()) {
             html.open("tr")
                     .leaf("td", member.name())
                     .leaf("td", member.node())
-                    .leaf("td", topology.groupOf(member.node()).map(Topology.Group::name).orElse(Figures.DASH))
+                    .leaf(
+                            "td",
+                            topology.groupOf(member.node())
+                                    .map(Topology.Group::name)
+                                    .orElse(Figures.DASH))
                     .leaf("td", Objects.requireNonNullElse(member.zone(), Figures.DASH))
                     .close();
         }

@@ -127,9 +127,7 @@ final class PageData {
         Map<String, Object> key = new LinkedHashMap<>();
         key.put("life", new double[] {lanes.lifeFrom() / 1e9, lanes.lifeTo(run.timeoutNanos()) / 1e9});
         key.put("window", new double[] {lanes.from() / 1e9, (lanes.to() - lanes.from()) / 1e9});
-        key.put(
-                "nodes",
-                lanes.lanes().stream().map(l -> run.name(l.node(), 20)).toList());
+        key.put("nodes", lanes.lanes().stream().map(l -> run.name(l.node(), 20)).toList());
         key.put("ops", ops);
         return key;
     }

@@ -40,7 +40,8 @@ final class ExecutedSchedule {
     private boolean saved;
 
     ExecutedSchedule(RunFolder folder, Topology topology) {
-        this.file = new GrowingFile<>(folder.schedule(), (path, some) -> ScheduleFile.write(path, some, Map.of(), topology));
+        this.file = new GrowingFile<>(
+                folder.schedule(), (path, some) -> ScheduleFile.write(path, some, Map.of(), topology));
     }
 
     /**

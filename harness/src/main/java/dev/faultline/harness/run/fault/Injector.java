@@ -93,8 +93,7 @@ final class Injector {
         Planned random = (Planned) planned;
         List<String> leaders = awaitLeaders(
                 known -> random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
-        Optional<Planned> placed =
-                new Placement(plan, nodes, leaders, quorums()).place(random, active.faults());
+        Optional<Planned> placed = new Placement(plan, nodes, leaders, quorums()).place(random, active.faults());
         if (placed.isEmpty()) {
             return planned.name() + " left out: the active faults leave no room for it";
         }
@@ -129,7 +128,8 @@ final class Injector {
             throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());
         }
         Quorums quorums = quorums();
-        List<Fault> all = Stream.concat(active.faults().stream(), Stream.of(fault)).toList();
+        List<Fault> all =
+                Stream.concat(active.faults().stream(), Stream.of(fault)).toList();
         // A recorded leader that does not work counts as deposed, but the loss of a balancer causes no election.
         List<String> atStake =
                 leaders.stream().filter(node -> !quorums.isOnlyIdle(node, all)).toList();

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
  *
  * @param leaders the known leader of each group
  */
-record Placement(
-        FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums) {
+record Placement(FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums) {
     private static final int DRAWS = 24;
 
     /** The first variant that also leaves room for the next fault of its group, else the first that fits; empty if none fits. */
@@ -47,8 +46,8 @@ record Placement(
         // A crash matters most on the node that runs an action, so the draws that stop such a node come first.
         Stream<Planned> preferred = variants(planned)
                 .limit(acting.isEmpty() ? 0 : DRAWS)
-                .filter(variant ->
-                        !Collections.disjoint(variant.resolveAmong(nodes, leaders).stopped(), acting));
+                .filter(variant -> !Collections.disjoint(
+                        variant.resolveAmong(nodes, leaders).stopped(), acting));
         return Stream.concat(preferred, variants(planned)).filter(variant -> fits(variant, active));
     }
 

@@ -56,7 +56,8 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
                                 List<String> reached =
                                         among(called, other -> working.contains(other) && connected(node, other, cut));
                                 return reached.containsAll(mayLead.getOrDefault(called.name(), List.of()))
-                                        && !Majority.left(faults, reached, called.quorum()).isEmpty();
+                                        && !Majority.left(faults, reached, called.quorum())
+                                                .isEmpty();
                             })
                             .toList();
                     caller.nodes().forEach(working::remove);
@@ -73,11 +74,14 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
     boolean isOnlyIdle(String node, Collection<Fault> faults) {
         return !left(faults).contains(node)
                 && groups.stream()
-                        .anyMatch(group -> Majority.left(faults, group.nodes(), group.quorum()).contains(node));
+                        .anyMatch(group -> Majority.left(faults, group.nodes(), group.quorum())
+                                .contains(node));
     }
 
     private List<Group> calledBy(Group caller) {
-        return groups.stream().filter(group -> caller.calls().contains(group.name())).toList();
+        return groups.stream()
+                .filter(group -> caller.calls().contains(group.name()))
+                .toList();
     }
 
     /** The known leader if it keeps a quorum, else every member that could be elected. */

@@ -46,8 +46,7 @@ final class SegmentLog {
 
     private void open(long at) {
         if (!active.isEmpty()) {
-            Segment segment =
-                    new Segment(at, null, List.copyOf(active.keySet()), quorums.left(active.values()));
+            Segment segment = new Segment(at, null, List.copyOf(active.keySet()), quorums.left(active.values()));
             active.keySet().forEach(name -> segments(name).add(segment));
         }
     }

@@ -26,7 +26,9 @@ public final class FirstErrors {
             if (operation.outcome() == Outcome.INFO
                     && operation.error() instanceof String error
                     && !error.startsWith(TakesOperations.UNREAD_REPLY) // The verdict quotes these already.
-                    && counts.getOrDefault(operation.function(), Stats.Counts.NONE).ok() == 0) {
+                    && counts.getOrDefault(operation.function(), Stats.Counts.NONE)
+                                    .ok()
+                            == 0) {
                 errors.putIfAbsent(operation.function(), error);
             }
         });

@@ -23,7 +23,8 @@ public final class NamedVerdict {
             return verdict;
         }
         List<String> quotes = verdict.findings().stream()
-                .filter(found -> QUOTING.contains(found.checker()) && !found.verdict().equals("valid"))
+                .filter(found ->
+                        QUOTING.contains(found.checker()) && !found.verdict().equals("valid"))
                 .map(Found::sentence)
                 .toList();
         UnaryOperator<String> named = text -> quotes.stream().anyMatch(text::contains) ? text : names.in(text);
@@ -52,7 +53,7 @@ public final class NamedVerdict {
     /** Checkers print keys and values without quotes. */
     private static boolean hasDataLikeNodes(History history) {
         return history.operations().stream()
-                .anyMatch(operation ->
-                        NODE.matcher(operation.argument() + " " + operation.result()).find());
+                .anyMatch(operation -> NODE.matcher(operation.argument() + " " + operation.result())
+                        .find());
     }
 }

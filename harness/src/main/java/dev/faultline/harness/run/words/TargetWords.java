@@ -31,7 +31,8 @@ record TargetWords(List<String> words, Topology topology, List<String> nodes) {
     List<Target> plain() {
         List<Target> plain = words.stream()
                 .distinct()
-                .flatMap(word -> Stream.of(Target.values()).filter(target -> target.word().equals(word)))
+                .flatMap(word -> Stream.of(Target.values())
+                        .filter(target -> target.word().equals(word)))
                 .toList();
         return plain.isEmpty() ? List.of(Target.ONE) : plain;
     }
@@ -55,7 +56,8 @@ record TargetWords(List<String> words, Topology topology, List<String> nodes) {
 
     /** The kind with the target of {@code kind@word}. */
     FaultKind aim(FaultKind kind, String word) {
-        if (kind.target().isPresent() && !word.matches("(.*:)?" + kind.target().get().word())) {
+        if (kind.target().isPresent()
+                && !word.matches("(.*:)?" + kind.target().get().word())) {
             throw new IllegalArgumentException("--faults: " + kind.name() + " always hits the "
                     + kind.target().get().word() + ", so it cannot be aimed at " + word);
         }
@@ -63,7 +65,8 @@ record TargetWords(List<String> words, Topology topology, List<String> nodes) {
     }
 
     private FaultKind fitting(String option, FaultKind kind, List<Aim> aims) {
-        List<Aim> fitting = aims.stream().filter(aim -> obstacle(kind, aim).isEmpty()).toList();
+        List<Aim> fitting =
+                aims.stream().filter(aim -> obstacle(kind, aim).isEmpty()).toList();
         if (fitting.isEmpty()) {
             throw new IllegalArgumentException(option + ": " + kind.name() + " cannot be aimed at " + aims.get(0) + ": "
                     + obstacle(kind, aims.get(0)).orElseThrow());

@@ -52,7 +52,9 @@ public record ServiceNames(Topology topology) {
             return faults;
         }
         return new FaultsRecord(
-                faults.faults().stream().map(fault -> worded(fault, summary.apply(fault))).toList(),
+                faults.faults().stream()
+                        .map(fault -> worded(fault, summary.apply(fault)))
+                        .toList(),
                 faults.recovery(),
                 faults.incidents());
     }

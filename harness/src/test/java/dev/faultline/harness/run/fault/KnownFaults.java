@@ -55,7 +55,9 @@ public final class KnownFaults {
         SegmentLog log = new SegmentLog();
         Map<Long, Runnable> events = new TreeMap<>();
         for (Entry entry : entries) {
-            events.put(entry.from, () -> log.begins(name(entry), entry, Quorums.of(Topology.NONE, NODES, 2), nanos(entry.from)));
+            events.put(
+                    entry.from,
+                    () -> log.begins(name(entry), entry, Quorums.of(Topology.NONE, NODES, 2), nanos(entry.from)));
             events.put(entry.to, () -> log.ends(name(entry), nanos(entry.to)));
         }
         events.values().forEach(Runnable::run);

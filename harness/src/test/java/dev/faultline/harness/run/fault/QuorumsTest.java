@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class QuorumsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5", "n6");
-    private static final List<List<String>> TIERS = List.of(NODES.subList(0, 1), NODES.subList(1, 3), NODES.subList(3, 6));
+    private static final List<List<String>> TIERS =
+            List.of(NODES.subList(0, 1), NODES.subList(1, 3), NODES.subList(3, 6));
     private static final Quorums SHOP = quorums(List.of(
             new Group("0", TIERS.get(0), 1, List.of("1"), false),
             new Group("1", TIERS.get(1), 1, List.of("2"), false),
@@ -52,7 +53,8 @@ class QuorumsTest {
         Quorums led = SHOP.ledBy(List.of("n4"));
         assertThat(led.left(List.of(cut(TIERS.get(1), "n4")))).isEmpty();
         assertThat(led.left(List.of(cut(TIERS.get(1), "n5")))).isEqualTo(NODES);
-        assertThat(led.left(List.of(cut(List.of("n2", "n3", "n5", "n6"), "n4")))).hasSize(5);
+        assertThat(led.left(List.of(cut(List.of("n2", "n3", "n5", "n6"), "n4"))))
+                .hasSize(5);
     }
 
     @Test
@@ -90,23 +92,30 @@ class QuorumsTest {
     }
 
     private static boolean works(String node, List<String> set, List<Group> groups, List<Fault> faults) {
-        Group own = groups.stream().filter(group -> group.nodes().contains(node)).findFirst().orElseThrow();
+        Group own = groups.stream()
+                .filter(group -> group.nodes().contains(node))
+                .findFirst()
+                .orElseThrow();
         return groups.stream()
                 .filter(group -> group.equals(own) || own.calls().contains(group.name()))
                 .allMatch(group -> subsets(group.nodes())
                         .filter(some -> some.size() == group.quorum() && set.containsAll(some))
                         .filter(some -> !group.equals(own) || some.contains(node))
-                        .anyMatch(some -> connected(Stream.concat(some.stream(), Stream.of(node)).toList(), faults)));
+                        .anyMatch(some -> connected(
+                                Stream.concat(some.stream(), Stream.of(node)).toList(), faults)));
     }
 
     private static boolean connected(List<String> nodes, List<Fault> faults) {
         return faults.stream()
                 .allMatch(fault -> Collections.disjoint(fault.stopped(), nodes)
-                        && fault.cut().stream().noneMatch(link -> nodes.contains(link.from()) && nodes.contains(link.to())));
+                        && fault.cut().stream()
+                                .noneMatch(link -> nodes.contains(link.from()) && nodes.contains(link.to())));
     }
 
     private static Stream<List<String>> subsets(List<String> nodes) {
         return IntStream.range(0, 1 << nodes.size())
-                .mapToObj(mask -> nodes.stream().filter(node -> (mask >> nodes.indexOf(node) & 1) == 1).toList());
+                .mapToObj(mask -> nodes.stream()
+                        .filter(node -> (mask >> nodes.indexOf(node) & 1) == 1)
+                        .toList());
     }
 }

@@ -44,9 +44,13 @@ class NamedVerdictTest {
         VerdictRecord verdict =
                 new VerdictRecord("invalid", sentence, List.of(sentence), findings, List.of(), Map.of(), 0);
 
-        VerdictRecord named = NamedVerdict.of(verdict, NAMES, History.recover(file).history());
+        VerdictRecord named =
+                NamedVerdict.of(verdict, NAMES, History.recover(file).history());
 
-        assertThat(List.of(named.sentence(), named.story().get(0), named.findings().get(0).sentence()))
+        assertThat(List.of(
+                        named.sentence(),
+                        named.story().get(0),
+                        named.findings().get(0).sentence()))
                 .containsOnly(expected);
     }
 }

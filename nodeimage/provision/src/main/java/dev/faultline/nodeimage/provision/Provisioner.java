@@ -69,7 +69,8 @@ public final class Provisioner {
         return alone(
                 cache.ofSystem(SystemImage.TIERS),
                 progress,
-                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, SystemImage.TIERS, node));
+                scratch ->
+                        new SystemImage(machine, new Docker(machine), scratch).ensure(steps, SystemImage.TIERS, node));
     }
 
     private String provideSystem(String system, String node, Steps steps, Progress progress) {

@@ -33,7 +33,8 @@ public record Service(
      * @param there the names of all services that take part
      * @throws IllegalArgumentException in one line that names file, line and setting
      */
-    public static Service of(Setting service, Volumes volumes, GivenFiles given, SharedNetwork network, Set<String> there) {
+    public static Service of(
+            Setting service, Volumes volumes, GivenFiles given, SharedNetwork network, Set<String> there) {
         ServiceKeys.check(service);
         Mounts mounts = Mounts.of(service, volumes, given);
         return new Service(

@@ -38,7 +38,9 @@ public final class SharedNetwork {
                     if (fixedOn.size() > 1) {
                         throw address.wrong("all services of a run share one network, so only one network can have"
                                 + " fixed addresses, not "
-                                + String.join(" and ", fixedOn.keySet().stream().sorted().toList()));
+                                + String.join(
+                                        " and ",
+                                        fixedOn.keySet().stream().sorted().toList()));
                     }
                     readSubnet(top, network.name(), address);
                     addAddress(service, address);
@@ -125,8 +127,8 @@ public final class SharedNetwork {
             throw address.wrong("replicas cannot share one address: remove the address, or write a service for each");
         }
         if (text.equals(gateway) || addresses.containsValue(text)) {
-            throw address.wrong(text + " is already the address of "
-                    + (text.equals(gateway) ? "the gateway" : "another service"));
+            throw address.wrong(
+                    text + " is already the address of " + (text.equals(gateway) ? "the gateway" : "another service"));
         }
         addresses.put(service.name(), text);
     }

@@ -73,7 +73,8 @@ public final class Counter implements Workload<Counters> {
     /** A system whose clients have their own option {@code resend} decides its default. */
     @Override
     public List<Option> options(SystemUnderTest system) {
-        boolean declared = system.options().stream().anyMatch(option -> option.name().equals(RESEND));
+        boolean declared =
+                system.options().stream().anyMatch(option -> option.name().equals(RESEND));
         return options().stream()
                 .filter(option -> !(declared && option.name().equals(RESEND)))
                 .toList();

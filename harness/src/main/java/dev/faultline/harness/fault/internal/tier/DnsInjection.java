@@ -50,8 +50,11 @@ final class DnsInjection implements Injection {
 
     private List<Resolver.Lookup> lookUp() {
         return field.cluster()
-                .map(List.copyOf(fault.links()), link -> new Resolver(field, field.cluster().node(link.from()))
-                        .lookUp(Resolver.namesOf(field.system(), link.to()).get(0)));
+                .map(
+                        List.copyOf(fault.links()),
+                        link -> new Resolver(field, field.cluster().node(link.from()))
+                                .lookUp(Resolver.namesOf(field.system(), link.to())
+                                        .get(0)));
     }
 
     @Override
@@ -85,7 +88,9 @@ final class DnsInjection implements Injection {
     @Override
     public Evidence evidence() {
         int links = fault.links().size();
-        long during = Stream.concat(first.stream(), last.stream()).filter(this::isAffected).count();
+        long during = Stream.concat(first.stream(), last.stream())
+                .filter(this::isAffected)
+                .count();
         long earlier = healthy(before);
         long later = healthy(lookUp());
         String effect = fault.latencyMillis() == 0 ? "failed" : "took at least " + fault.latencyMillis() + " ms";

@@ -35,7 +35,9 @@ record HttpFault(Calls calls, Selection selection, String pathPrefix, int status
     @Override
     public String summary() {
         String requests = selection.of("HTTP request", "HTTP requests") + forPath() + " " + calls;
-        return status > 0 ? "answer " + requests + " with " + status : "delay " + requests + " by " + latencyMillis + " ms";
+        return status > 0
+                ? "answer " + requests + " with " + status
+                : "delay " + requests + " by " + latencyMillis + " ms";
     }
 
     /** The restriction to a path, as a part of a sentence. */

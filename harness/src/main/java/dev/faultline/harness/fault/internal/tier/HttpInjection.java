@@ -52,7 +52,8 @@ final class HttpInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        Await.until(field.clock(), Duration.ofMillis(fault.latencyMillis() + 500L), PACE, () -> countAllDone() || hurry);
+        Await.until(
+                field.clock(), Duration.ofMillis(fault.latencyMillis() + 500L), PACE, () -> countAllDone() || hurry);
         Tally sum = Tally.sum(tallies.values());
         String effect = fault.status() > 0
                 ? "were answered with status " + fault.status() + " and did not reach the server"
@@ -60,7 +61,13 @@ final class HttpInjection implements Injection {
         String summary = sum.seen() == 0
                 ? "no plain HTTP/1 request" + fault.forPath() + " passed while the fault was active"
                 : "%d of %d HTTP requests%s were selected, and %d %s%s"
-                        .formatted(sum.selected(), sum.seen(), fault.forPath(), sum.affected(), effect, Tally.idle(tallies));
+                        .formatted(
+                                sum.selected(),
+                                sum.seen(),
+                                fault.forPath(),
+                                sum.affected(),
+                                effect,
+                                Tally.idle(tallies));
         return new Evidence(
                 Tally.prove(tallies.values(), fault.selection()),
                 from,

@@ -78,7 +78,8 @@ final class HttpProxy {
         Optional<String> called = topology.groupOf(link.to()).map(Topology.Group::name);
         return topology.groups().isEmpty()
                 || topology.groupOf(link.from())
-                        .filter(caller -> called.filter(caller.calls()::contains).isPresent())
+                        .filter(caller ->
+                                called.filter(caller.calls()::contains).isPresent())
                         .isPresent();
     }
 

@@ -81,7 +81,8 @@ final class LostRepliesInjection implements Injection {
     /** The link's connections, without those of Faultline's own probes. */
     private String match(Link link) {
         if (link.from().equals(Calls.CLIENTS)) {
-            return "ct reply proto-src " + TierFaults.clientRoute(field, link.to()).listen();
+            return "ct reply proto-src "
+                    + TierFaults.clientRoute(field, link.to()).listen();
         }
         return "ct original ip saddr %s ct original proto-dst != %s"
                 .formatted(field.cluster().node(link.from()).address(), set(ProxiedNetwork.TAKEN));

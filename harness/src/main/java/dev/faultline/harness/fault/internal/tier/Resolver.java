@@ -77,7 +77,8 @@ final class Resolver {
     void stop() {
         Nftables.remove(node, TABLE);
         node.shell()
-                .script("[ -d %1$s ] || exit 0; %2$s; kill -9 $(cat %1$s/pid); rm -r %1$s".formatted(FOLDER, FORGET_FLOWS))
+                .script("[ -d %1$s ] || exit 0; %2$s; kill -9 $(cat %1$s/pid); rm -r %1$s"
+                        .formatted(FOLDER, FORGET_FLOWS))
                 .orThrow();
     }
 

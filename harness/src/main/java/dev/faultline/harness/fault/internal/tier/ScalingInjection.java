@@ -82,7 +82,8 @@ final class ScalingInjection implements Injection {
 
     /** Whether the other services resolve the name to these addresses, and the changed replica accepts connections or not. */
     private boolean isState(Set<String> addresses, boolean serving) {
-        List<Node> others = callers.stream().filter(node -> !replicas.contains(node)).toList();
+        List<Node> others =
+                callers.stream().filter(node -> !replicas.contains(node)).toList();
         String connect = "exec 3<>/dev/tcp/" + changed.address() + "/" + port;
         return changed.shell().exec("bash", "-c", connect).ok() == serving
                 && field.system().process(changed).isPresent() == serving

@@ -37,14 +37,20 @@ public final class TierFaults {
     }
 
     private static List<FaultKind> kinds(Topology topology, List<String> replicas) {
-        return List.of(new ReplyKind(topology), new HttpKind(topology), new DnsKind(topology), new ScaleKind(topology, replicas));
+        return List.of(
+                new ReplyKind(topology),
+                new HttpKind(topology),
+                new DnsKind(topology),
+                new ScaleKind(topology, replicas));
     }
 
     /** The kinds between tiers that the plan uses. An action of the system may have the name of one. */
     public static List<FaultKind> in(FaultPlan plan, SystemUnderTest system) {
         return KINDS.stream()
-                .filter(kind -> system.actions().stream().noneMatch(action -> action.name().equals(kind.name())))
-                .filter(kind -> plan.faults().stream().anyMatch(entry -> entry.kind().equals(kind.name())))
+                .filter(kind -> system.actions().stream()
+                        .noneMatch(action -> action.name().equals(kind.name())))
+                .filter(kind ->
+                        plan.faults().stream().anyMatch(entry -> entry.kind().equals(kind.name())))
                 .toList();
     }
 
@@ -62,7 +68,13 @@ public final class TierFaults {
     /** The engine would keep an added replica in the service's name after its removal, so it does not learn that name. */
     private static HostSettings unnamed(HostSettings host) {
         return new HostSettings(
-                host.hostname(), List.of(), host.hosts(), host.dns(), host.dnsSearch(), host.dnsOptions(), host.sysctls());
+                host.hostname(),
+                List.of(),
+                host.hosts(),
+                host.dns(),
+                host.dnsSearch(),
+                host.dnsOptions(),
+                host.sysctls());
     }
 
     /** Puts HTTP proxies on the links on which the plan may inject HTTP faults. The system must not run yet. */
@@ -72,7 +84,9 @@ public final class TierFaults {
         }
         Set<Boolean> ofClients = plan.faults().stream()
                 .filter(entry -> entry.kind().equals(HttpKind.NAME))
-                .map(entry -> entry instanceof Planned drawn ? drawn.shape() : ((Scheduled) entry).fault().shape())
+                .map(entry -> entry instanceof Planned drawn
+                        ? drawn.shape()
+                        : ((Scheduled) entry).fault().shape())
                 .map(shape -> shape.endsWith(HttpKind.CLIENT))
                 .collect(Collectors.toSet());
         Cluster cluster = field.cluster();
@@ -84,7 +98,9 @@ public final class TierFaults {
             }
             for (ProxyRoutes.Route route : routes(field).routes(node.name())) {
                 String peer = route.peer();
-                if (ofClients.contains(false) && peer != null && HttpProxy.carries(new Link(node.name(), peer), topology)) {
+                if (ofClients.contains(false)
+                        && peer != null
+                        && HttpProxy.carries(new Link(node.name(), peer), topology)) {
                     routes.add(route);
                 }
             }

@@ -39,7 +39,8 @@ abstract class TierKind implements FaultKind {
     /** The requests that reach a named target. Traffic inside its group is left alone if another group calls it. */
     Calls callsAt(Site site, boolean clientShape) {
         Set<Link> links = site.linksUnless(clientShape);
-        List<Link> declared = calls().stream().flatMap(Set::stream).filter(links::contains).toList();
+        List<Link> declared =
+                calls().stream().flatMap(Set::stream).filter(links::contains).toList();
         return links.isEmpty() ? Calls.ofClients(site.targets()) : Calls.on(declared.isEmpty() ? links : declared);
     }
 

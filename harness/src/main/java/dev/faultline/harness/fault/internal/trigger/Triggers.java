@@ -179,11 +179,13 @@ public final class Triggers implements AutoCloseable {
     /** The roles of the nodes at this moment. */
     public synchronized NodeRoles roles(List<String> leaders, @Nullable String logger) {
         return new NodeRoles(
-                field.cluster().names(),
-                null,
-                logger,
-                targets,
-                active.get().stream().flatMap(fault -> fault.targets().stream()).collect(Collectors.toSet()))
+                        field.cluster().names(),
+                        null,
+                        logger,
+                        targets,
+                        active.get().stream()
+                                .flatMap(fault -> fault.targets().stream())
+                                .collect(Collectors.toSet()))
                 .among(sources.topology, leaders);
     }
 

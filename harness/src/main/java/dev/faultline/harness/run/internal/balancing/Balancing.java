@@ -74,9 +74,8 @@ public final class Balancing {
         List<Outage> outages = faults.stream()
                 .filter(fault -> fault.proof() != null && fault.proof().proved() && fault.began() < loadEnd)
                 .filter(fault -> Stream.of("kill", "pause", "partition").anyMatch(fault::includes))
-                .flatMap(fault -> fault.targets().stream()
-                        .filter(group.nodes()::contains)
-                        .map(node -> outage(fault, node)))
+                .flatMap(fault ->
+                        fault.targets().stream().filter(group.nodes()::contains).map(node -> outage(fault, node)))
                 .toList();
         return new BalancingFigures(group.name(), replicas, outages);
     }

@@ -76,7 +76,8 @@ public final class RequestCounter {
         long pid = shell.daemon(LOG, List.of("perl", PROGRAM, FILE, LOG_GROUP));
         awaitFile(shell, pid, FILE + ".part");
         for (Node replica : replicas) {
-            for (int port : topology.member(replica.name()).orElseThrow().ports().client()) {
+            for (int port :
+                    topology.member(replica.name()).orElseThrow().ports().client()) {
                 shell.script("iptables -w -t mangle -I OUTPUT -d " + replica.address() + " -p tcp --dport " + port
                                 + " -m owner ! --uid-owner " + ProxiedNetwork.PROXY_USER
                                 + " -j NFLOG --nflog-group " + LOG_GROUP)

@@ -1,14 +1,13 @@
 package dev.faultline.cli.internal.check;
 
-import java.util.function.Consumer;
-import dev.faultline.cli.internal.ci.ReportOptions;
-import dev.faultline.ci.internal.TestCase;
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.history.Spelling;
 import dev.faultline.checkers.internal.OptionValues;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
+import dev.faultline.ci.internal.TestCase;
+import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.MachinesOption;
 import dev.faultline.harness.option.Amounts;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

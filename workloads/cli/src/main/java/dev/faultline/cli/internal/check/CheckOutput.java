@@ -1,14 +1,14 @@
 package dev.faultline.cli.internal.check;
 
-import java.util.function.Consumer;
-import dev.faultline.ci.internal.TestCase.Status;
-import dev.faultline.ci.internal.TestCase;
 import dev.faultline.checkers.history.HistoryFormatException;
+import dev.faultline.ci.internal.TestCase;
+import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.console.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param keyBy the value of {@code --key-by}
  * @param cases receives the result of each file; null if no CI report is written
  */
-public record CheckOutput(PrintStream out, PrintStream err, boolean asJson, String keyBy, @Nullable Consumer<TestCase> cases) {
+public record CheckOutput(
+        PrintStream out,
+        PrintStream err,
+        boolean asJson,
+        String keyBy,
+        @Nullable Consumer<TestCase> cases) {
     /** Checks a file, in this process or on other machines. */
     public interface Checking {
         CheckedFile check(Path file) throws IOException, InterruptedException;

@@ -1,6 +1,5 @@
 package dev.faultline.cli.internal.check;
 
-import java.util.ArrayList;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.machines.Packed;
@@ -11,6 +10,7 @@ import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 

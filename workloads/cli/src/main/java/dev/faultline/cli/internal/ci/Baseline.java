@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,8 +80,9 @@ public final class Baseline {
 
     private String objective(Figure figure, String amount) {
         double value = run.exact(figure)
-                .orElseThrow(() -> new IllegalArgumentException("--baseline: " + run.folder().path()
-                        + " has no complete measurement of " + figure.word() + "; choose another run"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--baseline: " + run.folder().path() + " has no complete measurement of " + figure.word()
+                                + "; choose another run"));
         double slack = slack(figure, amount, value);
         return figure.word()
                 + switch (figure.unit()) {
@@ -109,7 +109,10 @@ public final class Baseline {
     }
 
     private static String rounded(double value, int digits, RoundingMode mode) {
-        return BigDecimal.valueOf(value).setScale(digits, mode).stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf(value)
+                .setScale(digits, mode)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /**
@@ -120,7 +123,10 @@ public final class Baseline {
         TestRecord old = run.test();
         same("--workload", old.workload(), test.workload().name());
         same("--faults", String.join(",", old.faults()), String.join(",", test.faults()));
-        same("--time-limit", Amounts.plain(old.timeLimitSeconds()), seconds(test.shape().timeLimit()));
+        same(
+                "--time-limit",
+                Amounts.plain(old.timeLimitSeconds()),
+                seconds(test.shape().timeLimit()));
         same("--rate", Amounts.plain(old.rate()), Amounts.plain(test.shape().rate()));
     }
 
@@ -139,7 +145,7 @@ public final class Baseline {
     /** What the baseline measured, and the bounds that follow. */
     public String sentence() {
         List<String> measured = tolerances.keySet().stream().map(run::describe).toList();
-        return "The baseline " + run.folder().path() + " has " + String.join(", ", measured)
-                + ". This run must meet " + String.join(" and ", objectives()) + ".";
+        return "The baseline " + run.folder().path() + " has " + String.join(", ", measured) + ". This run must meet "
+                + String.join(" and ", objectives()) + ".";
     }
 }

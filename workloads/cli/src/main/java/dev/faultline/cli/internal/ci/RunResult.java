@@ -70,7 +70,9 @@ public final class RunResult {
             if (figure.unit() == Unit.PERCENT) {
                 json.put(figure.word() + "Percent", value.orElse(null));
             } else {
-                json.put(figure.word() + "Seconds", value.map(nanos -> nanos / 1e9).orElse(null));
+                json.put(
+                        figure.word() + "Seconds",
+                        value.map(nanos -> nanos / 1e9).orElse(null));
             }
         }
         return json.toString();

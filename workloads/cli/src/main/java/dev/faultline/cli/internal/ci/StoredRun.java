@@ -40,8 +40,8 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFi
     String describe(Figure figure) {
         return figure.word() + ": "
                 + figure.worst(figures)
-                        .map(sample ->
-                                (sample.atLeast() ? "at least " : "") + figure.unit().print(sample.value()))
+                        .map(sample -> (sample.atLeast() ? "at least " : "")
+                                + figure.unit().print(sample.value()))
                         .orElse("not measured");
     }
 }

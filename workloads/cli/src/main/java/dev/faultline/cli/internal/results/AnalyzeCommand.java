@@ -67,8 +67,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
                 : Words.lookUp("test.json, system", "system", test.system(), known.systems());
         Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
         Options options = Options.resolve(
-                Routing.withOptionsOf(system, workload, test.options().keySet()),
-                test.options());
+                Routing.withOptionsOf(system, workload, test.options().keySet()), test.options());
         Clock clock = Clock.system();
         VerdictRecord verdict = new Judge(system, workload, options, clock).judge(folder);
         folder.keptIn(test.system() + "-" + test.workload()).ifPresent(kept -> Index.refresh(kept, clock.wall()));

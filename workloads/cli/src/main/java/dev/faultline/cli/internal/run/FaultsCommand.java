@@ -146,7 +146,8 @@ public final class FaultsCommand implements Callable<Integer> {
         SingleRun trial = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
         trial.execute();
         RunFolder folder = new RunFolder(trial.folder().orElseThrow());
-        ServiceNames names = new ServiceNames(Json.read(folder.test(), TestRecord.class).topology());
+        ServiceNames names =
+                new ServiceNames(Json.read(folder.test(), TestRecord.class).topology());
         FaultsRecord record = names.in(Json.read(folder.faults(), FaultsRecord.class));
         MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
         return tell(test, record, servingAgain(test, folder, record, metrics)) ? ExitCode.VALID : ExitCode.UNKNOWN;

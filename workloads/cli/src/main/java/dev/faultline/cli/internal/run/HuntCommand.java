@@ -1,9 +1,7 @@
 package dev.faultline.cli.internal.run;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.ci.internal.TestCase;
+import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.DescribedSystems;
@@ -21,6 +19,7 @@ import dev.faultline.hunt.internal.Guarantees;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.Scope;
 import dev.faultline.sim.SimulationSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -258,7 +258,8 @@ public final class HuntCommand implements Callable<Integer> {
     private String command(SystemUnderTest resolved, Seed chosen) {
         String named = DescribedSystems.isFile(system) ? Places.fromTop(Path.of(system)) : system;
         List<String> words = new ArrayList<>(List.of(Places.program(), "hunt", "--system", named));
-        List<String> special = List.of("--system", "--option", "--seed", "--results", "--classpath", "--junit", "--summary");
+        List<String> special =
+                List.of("--system", "--option", "--seed", "--results", "--classpath", "--junit", "--summary");
         for (OptionSpec option :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
             if (!special.contains(option.longestName())) {

@@ -1,7 +1,5 @@
 package dev.faultline.cli.internal.run;
 
-import java.util.function.Consumer;
-import java.util.List;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Interrupted;
@@ -31,8 +29,10 @@ import dev.faultline.hunt.internal.Scope;
 import dev.faultline.shrink.Harm;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One hunt from its first line to its exit code: the rounds, then repeating and shrinking a violation. */
@@ -176,7 +176,10 @@ final class HuntSession {
         String again = finding == null
                 ? command
                 : ResultsOption.addedTo(
-                        finding.shrunk() == null ? finding.round().command() : finding.shrunk().command(), results);
+                        finding.shrunk() == null
+                                ? finding.round().command()
+                                : finding.shrunk().command(),
+                        results);
         String headline = TestCase.headline(record.verdict(), record.sentence());
         return new TestCase(
                 "hunt on " + record.system() + ", seed " + record.seed(),

@@ -302,7 +302,8 @@ public final class TestOptions {
 
     /** Whether the command line has this option, even if with its default value. */
     private boolean isGiven(String option) {
-        CommandLine.ParseResult parsed = command == null ? null : command.commandLine().getParseResult();
+        CommandLine.ParseResult parsed =
+                command == null ? null : command.commandLine().getParseResult();
         return parsed != null && parsed.hasMatchedOption(option);
     }
 
@@ -323,7 +324,8 @@ public final class TestOptions {
      */
     Test resolve(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
         SystemUnderTest resolvedSystem = system();
-        Workload<?> resolvedWorkload = classPath.workload(client == null || isGiven("--workload") ? workload : UrlSystem.WORKLOAD);
+        Workload<?> resolvedWorkload =
+                classPath.workload(client == null || isGiven("--workload") ? workload : UrlSystem.WORKLOAD);
         requireThatItRuns(resolvedWorkload, resolvedSystem);
         ProviderSource source = source();
         TestBuilder test = new TestBuilder(resolvedSystem, resolvedWorkload)

@@ -70,7 +70,8 @@ final class StackCheck {
 
     /** The first workload that the client supports, simple ones first. */
     private static Workload<?> workload(ClassPathOption classPath, SystemUnderTest system) {
-        return Stream.concat(Stream.of("register", "set").map(classPath::workload), classPath.workloads().values().stream())
+        return Stream.concat(
+                        Stream.of("register", "set").map(classPath::workload), classPath.workloads().values().stream())
                 .filter(workload -> workload.canBeTriedOn(system))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("client: supports none of the known workloads"));

@@ -78,7 +78,8 @@ final class StackReport {
                     inspect(cluster, node, service.getValue());
                 }
             } catch (Exception e) {
-                service.getValue().add(false, "could not be examined: " + Excerpts.line(String.valueOf(e.getMessage())));
+                service.getValue()
+                        .add(false, "could not be examined: " + Excerpts.line(String.valueOf(e.getMessage())));
             }
         });
         if (system instanceof HasLeader leaders) {
@@ -87,7 +88,8 @@ final class StackReport {
             }
             topology.groups().stream()
                     .filter(Topology.Group::hasLeader)
-                    .forEach(group -> leader(leaders.leader(cluster, group), group.nodes(), "member of " + group.name()));
+                    .forEach(group ->
+                            leader(leaders.leader(cluster, group), group.nodes(), "member of " + group.name()));
         }
     }
 
@@ -166,7 +168,8 @@ final class StackReport {
                 .values()
                 .stream()
                 .filter(alike -> alike.stream().noneMatch(served))
-                .forEach(alike -> problems.add("client: in the workload " + workload.name() + ", every " + failure(alike.get(0))));
+                .forEach(alike -> problems.add(
+                        "client: in the workload " + workload.name() + ", every " + failure(alike.get(0))));
     }
 
     private static String failure(Operation operation) {
@@ -181,7 +184,9 @@ final class StackReport {
         int width = rows.keySet().stream().mapToInt(String::length).max().orElse(1);
         List<String> lines = new ArrayList<>();
         rows.forEach((service, row) -> {
-            lines.add((row.failed ? "FAILED  " : "ok      ") + service + " ".repeat(width - service.length() + 2)
+            lines.add((row.failed ? "FAILED  " : "ok      ")
+                    + service
+                    + " ".repeat(width - service.length() + 2)
                     + String.join("; ", row.answers));
             if (row.failed) {
                 row.log.forEach(line -> lines.add("        | " + Excerpts.line(line)));

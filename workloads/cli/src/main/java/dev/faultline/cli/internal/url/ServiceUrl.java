@@ -89,7 +89,10 @@ record ServiceUrl(String text, URI server, boolean isSecret) {
 
     Origin origin() {
         return isSecret
-                ? new Origin(REFERENCE, "client: " + this + "\n", new RecordedVariables(Map.of(), Set.of(), Set.of(VARIABLE)))
+                ? new Origin(
+                        REFERENCE,
+                        "client: " + this + "\n",
+                        new RecordedVariables(Map.of(), Set.of(), Set.of(VARIABLE)))
                 : new Origin(text, "client: " + this + "\n");
     }
 

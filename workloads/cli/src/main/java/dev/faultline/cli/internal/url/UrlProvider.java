@@ -57,7 +57,8 @@ record UrlProvider(ServiceUrl url, UrlSystem system) implements ProviderSource, 
                     + " FAULTLINE_JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE";
         }
         return WRONG_NAME.matcher(error).find()
-                ? "the server's certificate is not valid for the name " + url.server().getHost()
+                ? "the server's certificate is not valid for the name "
+                        + url.server().getHost()
                 : "it failed " + ATTEMPTS + " times: " + error;
     }
 

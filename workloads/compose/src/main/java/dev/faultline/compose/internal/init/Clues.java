@@ -26,7 +26,10 @@ record Clues(Service service, String image, String command, String text, List<In
         Setting at = service.at();
         String dockerfile = ConfigFiles.dockerfile(at);
         String image = at.get("image", Setting::text)
-                .or(() -> FROM.matcher(dockerfile).results().map(from -> from.group(1)).reduce((first, last) -> last))
+                .or(() -> FROM.matcher(dockerfile)
+                        .results()
+                        .map(from -> from.group(1))
+                        .reduce((first, last) -> last))
                 .orElse("")
                 .replaceFirst("[:@][^/]*$", "")
                 .replaceFirst(".*/", "")
@@ -37,7 +40,11 @@ record Clues(Service service, String image, String command, String text, List<In
                 .replaceAll("\\s+", " ");
         StringBuilder text = new StringBuilder();
         text.append("name ").append(service.name().toLowerCase(Locale.ROOT));
-        text.append("\nimage ").append(image).append("\ncommand ").append(command).append('\n');
+        text.append("\nimage ")
+                .append(image)
+                .append("\ncommand ")
+                .append(command)
+                .append('\n');
         Environment.variables(at).forEach((name, value) -> text.append(name + "=" + value + "\n"));
         text.append(ConfigFiles.of(at, top, command));
         List<Integer> ports = service.ports().isEmpty() ? ports(EXPOSE, dockerfile) : service.ports();

@@ -37,7 +37,9 @@ record Credentials(String service, Map<String, String> inline, Map<String, Strin
         Matcher told = OF_REDIS.matcher(String.join(" ", words));
         Optional<String> required = option >= 0 && option + 1 < words.size()
                 ? Optional.of(words.get(option + 1))
-                : told.results().findFirst().map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
+                : told.results()
+                        .findFirst()
+                        .map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
         // With two dollar signs, the container's shell fills in one of its own variables.
         required.filter(value -> !value.startsWith("$$")).ifPresent(value -> inline.put("REDIS_PASSWORD", value));
         return new Credentials(service.name(), inline, Environment.variables(service.at()));
@@ -95,7 +97,11 @@ record Credentials(String service, Map<String, String> inline, Map<String, Strin
                     : List.of("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD");
         }
         return client.contains("{database}")
-                ? List.of("PATRONI_SUPERUSER_PASSWORD", "PGPASSWORD_SUPERUSER", "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
+                ? List.of(
+                        "PATRONI_SUPERUSER_PASSWORD",
+                        "PGPASSWORD_SUPERUSER",
+                        "POSTGRES_PASSWORD",
+                        "POSTGRESQL_PASSWORD")
                 : List.of();
     }
 
@@ -106,7 +112,8 @@ record Credentials(String service, Map<String, String> inline, Map<String, Strin
 
     private Optional<String> value(String... names) {
         return Stream.of(names)
-                .map(name -> inline.getOrDefault(name, given.getOrDefault(name, "").replace("$", "$$")))
+                .map(name ->
+                        inline.getOrDefault(name, given.getOrDefault(name, "").replace("$", "$$")))
                 .filter(value -> !value.isEmpty())
                 .findFirst();
     }

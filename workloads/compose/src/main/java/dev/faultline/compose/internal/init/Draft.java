@@ -43,7 +43,8 @@ public final class Draft {
      * @param source the text of the file that gets the section
      */
     public static String of(Collection<Service> services, Setting top, Setting written, String source) {
-        Guess guess = Guess.of(services.stream().map(service -> Clues.of(service, top)).toList());
+        Guess guess = Guess.of(
+                services.stream().map(service -> Clues.of(service, top)).toList());
         return new Draft(guess, Credentials.of(guess.served().first().service(), written, source)).write();
     }
 
@@ -111,8 +112,8 @@ public final class Draft {
 
     private void addPort(Tier tier) {
         Map<String, PortGuess> ports = new LinkedHashMap<>();
-        tier.members.forEach(member ->
-                PortGuess.of(member, tier, guess.tiers()).ifPresent(port -> ports.put(member.name(), port)));
+        tier.members.forEach(
+                member -> PortGuess.of(member, tier, guess.tiers()).ifPresent(port -> ports.put(member.name(), port)));
         if (ports.isEmpty()) {
             boolean entry = tier.equals(guess.entry());
             if (entry || guess.tiers().stream().anyMatch(caller -> caller.calls.contains(tier))) {
@@ -129,7 +130,8 @@ public final class Draft {
         PortGuess first = ports.values().iterator().next();
         boolean alike = ports.values().stream().allMatch(port -> port.number() == first.number());
         String each = tier.members.stream()
-                .map(member -> member.name() + ": " + ports.getOrDefault(member.name(), first).number())
+                .map(member -> member.name() + ": "
+                        + ports.getOrDefault(member.name(), first).number())
                 .collect(Collectors.joining(", ", "{", "}"));
         add("port", alike ? String.valueOf(first.number()) : each);
     }
@@ -172,14 +174,16 @@ public final class Draft {
     }
 
     private void addKnownClient(Tier served, String url) {
-        if (served.setting("caveat-when").isEmpty() || served.patterns("caveat-when").anyMatch(served.first()::says)) {
+        if (served.setting("caveat-when").isEmpty()
+                || served.patterns("caveat-when").anyMatch(served.first()::says)) {
             served.setting("caveat").ifPresent(caveat -> comment("Guess: " + caveat));
         }
         if (url.startsWith("http")) {
             addProbe(url);
             return;
         }
-        if (url.startsWith("jdbc:") && served.members.stream().anyMatch(one -> one.text().contains("certs-dir"))) {
+        if (url.startsWith("jdbc:")
+                && served.members.stream().anyMatch(one -> one.text().contains("certs-dir"))) {
             comment("Add the connection settings that the server requires, such as password, sslmode and sslrootcert.");
         } else if (credentials.lacksPassword(url, served.first())) {
             comment("Fill in the setting password if the server requires one. The service's variables have none.");
@@ -214,7 +218,12 @@ public final class Draft {
                 .collect(Collectors.joining("\n"));
         return guess.entry().isBalancer() && guess.entry().first().text().contains("httpchk")
                 ? guess.entry().first().find(HEALTH_PATH).orElse("/")
-                : HEALTH_PATH.matcher(checks).results().map(path -> path.group(1)).findFirst().orElse("/");
+                : HEALTH_PATH
+                        .matcher(checks)
+                        .results()
+                        .map(path -> path.group(1))
+                        .findFirst()
+                        .orElse("/");
     }
 
     private static String list(Stream<String> words) {

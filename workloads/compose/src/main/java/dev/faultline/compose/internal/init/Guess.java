@@ -50,8 +50,7 @@ record Guess(List<Clues> services, List<Tier> tiers) {
                 .orElseThrow();
         Set<Tier> chosen = new LinkedHashSet<>(entry.reach());
         for (Tier tier : all) {
-            boolean sibling =
-                    tier.isStore() && chosen.stream().anyMatch(other -> other.product.equals(tier.product));
+            boolean sibling = tier.isStore() && chosen.stream().anyMatch(other -> other.product.equals(tier.product));
             boolean worker = !entry.isStore() && tier.calls.stream().anyMatch(chosen::contains);
             if (sibling || (worker && (tier.first().isBuilt() || tier.name().contains("worker")))) {
                 chosen.addAll(tier.reach());
@@ -72,13 +71,15 @@ record Guess(List<Clues> services, List<Tier> tiers) {
 
     /** A service that waits for another, and either runs a setup script or has an image named after the other's. */
     private static boolean isHelper(Clues service, List<Clues> services) {
-        boolean script = service.ports().isEmpty() && SCRIPT.matcher(service.command()).find();
+        boolean script =
+                service.ports().isEmpty() && SCRIPT.matcher(service.command()).find();
         return services.stream()
                 .filter(other -> needs(other, List.of(service)).findAny().isPresent())
                 .anyMatch(other -> script
                         || (!other.image().isEmpty()
                                 && !service.isBuilt()
-                                && service.image().matches(Pattern.quote(other.image()) + "-?(?!slave|replica)[a-z]+")));
+                                && service.image()
+                                        .matches(Pattern.quote(other.image()) + "-?(?!slave|replica)[a-z]+")));
     }
 
     private static Stream<Dependency> needs(Clues needed, List<Clues> services) {
@@ -99,7 +100,9 @@ record Guess(List<Clues> services, List<Tier> tiers) {
     private static void link(List<Tier> all) {
         for (Tier tier : all) {
             all.stream()
-                    .filter(other -> other.product.filter(known -> tier.words("calls").contains(known.word())).isPresent())
+                    .filter(other -> other.product
+                            .filter(known -> tier.words("calls").contains(known.word()))
+                            .isPresent())
                     .forEach(tier::call);
         }
         List<Tier> outer = uncalled(all);
@@ -167,7 +170,11 @@ record Guess(List<Clues> services, List<Tier> tiers) {
         List<Clues> found = others().stream()
                 .filter(service -> SETUP.matcher(service.name()).find() && !service.says(STAYS))
                 .filter(service -> needs(service, services).findAny().isEmpty())
-                .filter(service -> !service.service().at().get("restart", Setting::text).orElse("no").matches("always|unless.*"))
+                .filter(service -> !service.service()
+                        .at()
+                        .get("restart", Setting::text)
+                        .orElse("no")
+                        .matches("always|unless.*"))
                 .toList();
         boolean checked = tiers.stream()
                 .anyMatch(tier -> tier.first().service().at().get("healthcheck").isPresent());

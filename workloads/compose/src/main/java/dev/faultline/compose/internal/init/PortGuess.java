@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * @param doubtful whether another port is about as likely
  */
 record PortGuess(int number, boolean doubtful) {
-    private static final Pattern LISTENS =
-            Pattern.compile("(?m)(?:^(?:bind|listen) +(?:\\S*:)?|^(?:HTTP_|SERVER_|APP_)?PORT=|_URLS=http://[+*]:|--port[ =])(\\d{1,5})\\b");
+    private static final Pattern LISTENS = Pattern.compile(
+            "(?m)(?:^(?:bind|listen) +(?:\\S*:)?|^(?:HTTP_|SERVER_|APP_)?PORT=|_URLS=http://[+*]:|--port[ =])(\\d{1,5})\\b");
 
     /** @param all the tiers of the file, whose settings may name the port */
     static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all) {
@@ -23,8 +23,9 @@ record PortGuess(int number, boolean doubtful) {
         List<Integer> open = service.ports().isEmpty() ? listens : service.ports();
         if (tier.isBalancer()) {
             int usual = tier.product.orElseThrow().port();
-            Stream<Integer> behind =
-                    tier.calls.stream().flatMap(called -> called.product.stream()).map(Product::port);
+            Stream<Integer> behind = tier.calls.stream()
+                    .flatMap(called -> called.product.stream())
+                    .map(Product::port);
             return Stream.concat(behind, Stream.of(usual))
                     .filter(open::contains)
                     .findFirst()

@@ -25,7 +25,15 @@ record Product(String word, Map<String, String> settings) {
     private static final List<String> NUMBERS = List.of("port", "peer-port", "rank");
     private static final List<String> PATTERNS = List.of("names", "when", "port-from", "cluster-from", "caveat-when");
     private static final List<String> TEXTS = List.of(
-            "client", "options", "leader", "quorum", "calls", "role-of", "balancer", "caveat", "fails-over-with",
+            "client",
+            "options",
+            "leader",
+            "quorum",
+            "calls",
+            "role-of",
+            "balancer",
+            "caveat",
+            "fails-over-with",
             "sharded-with");
     private static final List<String> SETTINGS =
             Stream.of(NUMBERS, PATTERNS, TEXTS).flatMap(List::stream).toList();
@@ -75,7 +83,8 @@ record Product(String word, Map<String, String> settings) {
         for (String key : NUMBERS) {
             String value = settings.getOrDefault(key, key.equals("port") ? "" : "0");
             if (!value.matches("\\d{1,5}")) {
-                throw new IllegalArgumentException(word + "." + key + ": must be a whole number, not \"" + value + "\"");
+                throw new IllegalArgumentException(
+                        word + "." + key + ": must be a whole number, not \"" + value + "\"");
             }
         }
         for (String key : PATTERNS) {
@@ -95,7 +104,8 @@ record Product(String word, Map<String, String> settings) {
         String name = service.name().toLowerCase(Locale.ROOT);
         Optional<Product> byImage = named(service.image(), products);
         Optional<Product> byName = named(name, products)
-                .filter(product -> product.isBalancer() || !APPLICATION.matcher(name).find());
+                .filter(product ->
+                        product.isBalancer() || !APPLICATION.matcher(name).find());
         return byImage.filter(Product::isBalancer)
                 .or(() -> byName)
                 .or(() -> byImage)
@@ -109,7 +119,8 @@ record Product(String word, Map<String, String> settings) {
     private static Optional<Product> named(String name, List<Product> products) {
         return products.stream()
                 .filter(product -> product.get("names").isPresent()
-                        ? product.patterns("names").anyMatch(pattern -> pattern.matcher(name).find())
+                        ? product.patterns("names")
+                                .anyMatch(pattern -> pattern.matcher(name).find())
                         : name.contains(product.word()))
                 .findFirst();
     }

@@ -40,7 +40,8 @@ final class Tier {
             List<Clues> alike = services.stream()
                     .filter(other -> kinds.get(services.indexOf(other)).equals(product))
                     .toList();
-            String cluster = product.map(known -> cluster(known, service, alike)).orElse("");
+            String cluster =
+                    product.map(known -> cluster(known, service, alike)).orElse("");
             Tier tier = tiers.stream()
                     .filter(old -> old.product.equals(product) && old.cluster.equals(cluster))
                     .filter(old -> old.isStore() || areReplicas(old.first(), service))
@@ -59,7 +60,8 @@ final class Tier {
         return alike.stream()
                 .sorted(Comparator.comparingInt(other -> other.equals(service)
                         ? Integer.MIN_VALUE
-                        : -Arrays.mismatch(other.name().toCharArray(), service.name().toCharArray())))
+                        : -Arrays.mismatch(
+                                other.name().toCharArray(), service.name().toCharArray())))
                 .flatMap(other -> product.patterns("cluster-from").flatMap(pattern -> other.find(pattern).stream()))
                 .findFirst()
                 .orElse("");
@@ -128,7 +130,10 @@ final class Tier {
     Set<Tier> reach() {
         List<Tier> found = new ArrayList<>(List.of(this));
         for (int i = 0; i < found.size(); i++) {
-            found.get(i).calls.stream().filter(called -> !found.contains(called)).toList().forEach(found::add);
+            found.get(i).calls.stream()
+                    .filter(called -> !found.contains(called))
+                    .toList()
+                    .forEach(found::add);
         }
         return new LinkedHashSet<>(found);
     }

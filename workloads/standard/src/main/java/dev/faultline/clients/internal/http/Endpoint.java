@@ -8,12 +8,7 @@ import java.util.Map;
  * @param prefix the path of the client's URL, which precedes the path of each request
  */
 record Endpoint(
-        Signature signature,
-        String prefix,
-        RequestTemplate template,
-        Outcomes outcomes,
-        Results results,
-        Pages pages) {
+        Signature signature, String prefix, RequestTemplate template, Outcomes outcomes, Results results, Pages pages) {
 
     /** @param shared the whole {@code client} setting */
     static Endpoint of(Signature signature, Declared operation, Declared shared, String prefix) {

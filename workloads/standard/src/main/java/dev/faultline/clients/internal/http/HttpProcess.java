@@ -1,10 +1,10 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.clients.internal.http.Outcomes.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import java.time.Duration;
@@ -75,9 +75,10 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
     private Completion perform(Endpoint endpoint, Invocation invocation, Map<String, Object> values) throws Exception {
         long deadline = sender.clock().nanos() + timeout.toNanos();
         Request request = endpoint.request(values);
-        Sent sent = resends && endpoint.hasIdempotencyKey() && endpoint.signature().changesData()
-                ? sender.untilKnown(request, endpoint.outcomes(), deadline)
-                : sender.once(request, endpoint.outcomes(), deadline);
+        Sent sent =
+                resends && endpoint.hasIdempotencyKey() && endpoint.signature().changesData()
+                        ? sender.untilKnown(request, endpoint.outcomes(), deadline)
+                        : sender.once(request, endpoint.outcomes(), deadline);
         Object argument = invocation.value();
         try {
             return switch (sent.meaning()) {

@@ -22,8 +22,8 @@ record Pages(Style style, Selector place, List<Condition> last) {
     static final String CURSOR = "cursor";
     static final String OFFSET = "offset";
 
-    private static final Pattern NEXT_LINK =
-            Pattern.compile("(?i)<([^>]*)>[^<]*?;\\s*rel\\s*=\\s*(?:\"(?:[^\"]*\\s)?next(?:\\s[^\"]*)?\"|next(?![\\w-]))");
+    private static final Pattern NEXT_LINK = Pattern.compile(
+            "(?i)<([^>]*)>[^<]*?;\\s*rel\\s*=\\s*(?:\"(?:[^\"]*\\s)?next(?:\\s[^\"]*)?\"|next(?![\\w-]))");
 
     enum Style {
         SINGLE,
@@ -104,7 +104,8 @@ record Pages(Style style, Selector place, List<Condition> last) {
             return true;
         }
         if (style == Style.SINGLE && (!last.isEmpty() || !link(reply).isEmpty())) {
-            throw new UnusableReply("the reply is only the first page; set next: link, or another way to the next page");
+            throw new UnusableReply(
+                    "the reply is only the first page; set next: link, or another way to the next page");
         }
         boolean ended = style == Style.SINGLE
                 || (style == Style.OFFSET ? page.isEmpty() : pointer(reply).isEmpty());
@@ -139,7 +140,8 @@ record Pages(Style style, Selector place, List<Condition> last) {
      * request's tokens must not go to another server.
      */
     private static String resolve(String current, String link) {
-        String target = Template.legalInUrl(link.replaceFirst("^(\\w+:)?//[^/?]*", "").replaceFirst("#.*", ""));
+        String target =
+                Template.legalInUrl(link.replaceFirst("^(\\w+:)?//[^/?]*", "").replaceFirst("#.*", ""));
         String path = current.replaceFirst("\\?.*", "");
         if (target.startsWith("/") || target.startsWith("?")) {
             return target.startsWith("/") ? target : path + target;

@@ -85,6 +85,8 @@ final class Reply {
     }
 
     static String json(Object value) {
-        return value instanceof Long ? value.toString() : JSON.valueToTree(value).toString();
+        return value instanceof Long
+                ? value.toString()
+                : JSON.valueToTree(value).toString();
     }
 }

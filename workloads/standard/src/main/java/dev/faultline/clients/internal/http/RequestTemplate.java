@@ -95,8 +95,8 @@ record RequestTemplate(String method, Template target, Map<String, Template> hea
         Template json = Template.of(text, Escape.JSON, allowed);
         if (Reply.parsed(json.fill(allowed.stream().collect(Collectors.toMap(name -> name, name -> 1L))))
                 .isEmpty()) {
-            throw new IllegalArgumentException("the body is not valid JSON: " + text
-                    + " (for another format, set the header Content-Type)");
+            throw new IllegalArgumentException(
+                    "the body is not valid JSON: " + text + " (for another format, set the header Content-Type)");
         }
         return json;
     }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 record Selector(String text, List<Step> steps) {
     static final Selector WHOLE = new Selector("$", List.of());
 
-    private static final Pattern PATH_STEP =
-            Pattern.compile("\\.([\\p{L}\\w-]+)|\\['([^'\\\\]*)']|\\[\"([^\"\\\\]*)\"]|\\[(-?\\d{1,9})]|\\.\\*|\\[\\*]");
+    private static final Pattern PATH_STEP = Pattern.compile(
+            "\\.([\\p{L}\\w-]+)|\\['([^'\\\\]*)']|\\[\"([^\"\\\\]*)\"]|\\[(-?\\d{1,9})]|\\.\\*|\\[\\*]");
 
     /** A member's name or an array index; empty for the wildcard. */
     record Step(Optional<String> name) {}

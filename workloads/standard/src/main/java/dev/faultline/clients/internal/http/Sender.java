@@ -37,7 +37,8 @@ record Sender(Connection connection, Clock clock) {
         } catch (SocketTimeoutException e) {
             return new Sent(Meaning.UNKNOWN, null, "no complete reply in time", 1);
         } catch (IOException e) {
-            return new Sent(Meaning.UNKNOWN, null, "no complete reply: " + (e.getMessage() == null ? e : e.getMessage()), 1);
+            return new Sent(
+                    Meaning.UNKNOWN, null, "no complete reply: " + (e.getMessage() == null ? e : e.getMessage()), 1);
         }
     }
 
@@ -66,7 +67,8 @@ record Sender(Connection connection, Clock clock) {
                 return new Sent(last.meaning(), last.reply(), "", attempts);
             }
         }
-        String error = first.error() + (attempts == 1 ? "" : "; the last of " + attempts + " attempts: " + last.error());
+        String error =
+                first.error() + (attempts == 1 ? "" : "; the last of " + attempts + " attempts: " + last.error());
         return new Sent(Meaning.UNKNOWN, null, error, attempts);
     }
 }

@@ -35,10 +35,14 @@ class HttpClientsTest {
     private static final Map<String, ?> BANK = Map.of(
             "open", "PUT /accounts {balances}",
             "read", "GET /accounts",
-            "transfer", Map.of(
-                    "request", "POST /transfers {\"from\": {from}, \"to\": {to}, \"amount\": {amount}}",
-                    "headers", Map.of("Idempotency-Key", "{id}"),
-                    "rejected", 409));
+            "transfer",
+                    Map.of(
+                            "request",
+                            "POST /transfers {\"from\": {from}, \"to\": {to}, \"amount\": {amount}}",
+                            "headers",
+                            Map.of("Idempotency-Key", "{id}"),
+                            "rejected",
+                            409));
 
     private final ScriptedServer server = new ScriptedServer();
     private final List<ClientProcess> opened = new ArrayList<>();
@@ -83,9 +87,11 @@ class HttpClientsTest {
 
         assertThat(call(client, "probe", null, reply(200, "")).outcome()).isEqualTo(OK);
         assertThat(call(client, "probe", null, CLOSE).outcome()).isEqualTo(INFO);
-        assertThat(call(client, "probe", null, reply(307, "", "Location: /b")).outcome()).isEqualTo(INFO);
+        assertThat(call(client, "probe", null, reply(307, "", "Location: /b")).outcome())
+                .isEqualTo(INFO);
         assertThat(call(client, "probe", null, reply(202, "")).outcome()).isEqualTo(INFO);
-        assertThat(call(client, "probe", null, reply(503, "", "Retry-After: 0")).outcome()).isEqualTo(FAIL);
+        assertThat(call(client, "probe", null, reply(503, "", "Retry-After: 0")).outcome())
+                .isEqualTo(FAIL);
         assertThat(server.requests).hasSize(5);
     }
 
@@ -119,15 +125,19 @@ class HttpClientsTest {
             assertThat(readSet(read, reply(200, body)).error()).contains("set.read", "nothing at $.items[*].id");
         }
         assertThat(readSet("GET /o", reply(200, "")).outcome()).isEqualTo(INFO);
-        assertThat(readSet("GET /o", reply(200, "[1]", "Link: </p2>; rel=next")).outcome()).isEqualTo(INFO);
+        assertThat(readSet("GET /o", reply(200, "[1]", "Link: </p2>; rel=next")).outcome())
+                .isEqualTo(INFO);
     }
 
     @Test
     void a_truncated_plain_text_list_is_unknown() throws Exception {
         String head = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n";
 
-        assertThat(readSet("GET /o", head + "Content-Length: 4\r\n\r\n1\n2\n").value()).isEqualTo(List.of(1L, 2L));
-        assertThat(readSet("GET /o", head + "Content-Length: 6\r\n\r\n1\n2\n" + CLOSE).outcome()).isEqualTo(INFO);
+        assertThat(readSet("GET /o", head + "Content-Length: 4\r\n\r\n1\n2\n").value())
+                .isEqualTo(List.of(1L, 2L));
+        assertThat(readSet("GET /o", head + "Content-Length: 6\r\n\r\n1\n2\n" + CLOSE)
+                        .outcome())
+                .isEqualTo(INFO);
         assertThat(readSet("GET /o", head + "\r\n1\n2\n" + CLOSE).outcome()).isEqualTo(INFO);
     }
 
@@ -136,34 +146,52 @@ class HttpClientsTest {
         Map<String, ?> cursor = Map.of("request", "GET /o?after={cursor}", "result", "/o", "cursor", "/next");
         String first = reply(200, "{\"o\":[1],\"next\":\"a&b\"}");
 
-        assertThat(readSet(cursor, first, reply(200, "{\"o\":[2],\"next\":null}")).value()).isEqualTo(List.of(1L, 2L));
+        assertThat(readSet(cursor, first, reply(200, "{\"o\":[2],\"next\":null}"))
+                        .value())
+                .isEqualTo(List.of(1L, 2L));
         assertThat(server.requests.get(0)).startsWith("GET /o HTTP");
         assertThat(server.requests.get(1)).startsWith("GET /o?after=a%26b HTTP");
         assertThat(readSet(cursor, first, first).error()).contains("the pages repeat");
         assertThat(readSet(cursor, first, reply(503, "")).outcome()).isEqualTo(INFO);
         assertThat(readSet(cursor, reply(200, "{\"o\":[1]}")).error()).contains("last: no /next");
-        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1,2]"), reply(200, "[2,3]"), reply(200, "[]")).value())
+        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1,2]"), reply(200, "[2,3]"), reply(200, "[]"))
+                        .value())
                 .isEqualTo(List.of(1L, 2L, 3L));
-        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1]"), reply(200, "[1]")).outcome()).isEqualTo(INFO);
+        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1]"), reply(200, "[1]"))
+                        .outcome())
+                .isEqualTo(INFO);
         Map<String, ?> link = Map.of("request", "GET /o", "next", "link");
-        assertThat(readSet(link, reply(200, "[1]", "Link: </o?p=2>; rel=\"next\""), reply(200, "[2]")).value())
+        assertThat(readSet(link, reply(200, "[1]", "Link: </o?p=2>; rel=\"next\""), reply(200, "[2]"))
+                        .value())
                 .isEqualTo(List.of(1L, 2L));
     }
 
     @Test
     void registers_escape_their_keys_and_recognize_absence_and_mismatches() throws Exception {
-        ClientProcess client = client("register", Map.of(
-                "read", Map.of("request", "GET /kv/{key}", "result", "/v", "absent", 404),
-                "write", "PUT /kv {\"k\": \"r-{key}\", \"v\": {value}}",
-                "cas", Map.of("request", "POST /cas", "form", Map.of("a b", "{key}:{old}:{value}"), "rejected", "$=false")));
+        ClientProcess client = client(
+                "register",
+                Map.of(
+                        "read", Map.of("request", "GET /kv/{key}", "result", "/v", "absent", 404),
+                        "write", "PUT /kv {\"k\": \"r-{key}\", \"v\": {value}}",
+                        "cas",
+                                Map.of(
+                                        "request",
+                                        "POST /cas",
+                                        "form",
+                                        Map.of("a b", "{key}:{old}:{value}"),
+                                        "rejected",
+                                        "$=false")));
         List<Object> read = Arrays.asList("a/\"", null);
 
         assertThat(call(client, "read", read, reply(404, ""))).isEqualTo(Completion.ok(read));
-        assertThat(call(client, "write", List.of("a/\"", 5L), reply(204, "")).outcome()).isEqualTo(OK);
-        assertThat(call(client, "cas", List.of("&", List.of(4L, 6L)), reply(200, "false")).error())
+        assertThat(call(client, "write", List.of("a/\"", 5L), reply(204, "")).outcome())
+                .isEqualTo(OK);
+        assertThat(call(client, "cas", List.of("&", List.of(4L, 6L)), reply(200, "false"))
+                        .error())
                 .isEqualTo("it held another value");
         assertThat(call(client, "read", read, reply(200, "{\"v\":5}")).value()).isEqualTo(List.of("a/\"", 5L));
-        assertThat(call(client, "read", read, reply(200, "{\"v\":null}")).outcome()).isEqualTo(INFO);
+        assertThat(call(client, "read", read, reply(200, "{\"v\":null}")).outcome())
+                .isEqualTo(INFO);
         assertThat(server.requests.get(0)).startsWith("GET /kv/a%2F%22 HTTP");
         assertThat(server.requests.get(1)).contains("application/json").endsWith("{\"k\": \"r-a/\\\"\", \"v\": 5}");
         assertThat(server.requests.get(2)).endsWith("a%20b=%26%3A4%3A6");
@@ -173,14 +201,21 @@ class HttpClientsTest {
     void counters_queues_ids_and_accounts_return_their_results() throws Exception {
         ClientProcess counter = client("counter", Map.of("add", "POST /c/{key}", "read", "GET /c/{key}"));
         assertThat(call(counter, "read", null, reply(200, "7") + CLOSE).value()).isEqualTo(7L);
-        ClientProcess queue = client("queue", Map.of(
-                "enqueue", "POST /q/{key} {value}", "dequeue", Map.of("request", "DELETE /q/{key}", "absent", 204)));
+        ClientProcess queue = client(
+                "queue",
+                Map.of(
+                        "enqueue",
+                        "POST /q/{key} {value}",
+                        "dequeue",
+                        Map.of("request", "DELETE /q/{key}", "absent", 204)));
         List<Object> empty = Arrays.asList("0", null);
         assertThat(call(queue, "dequeue", empty, reply(204, "") + CLOSE)).isEqualTo(Completion.ok(empty));
-        assertThat(call(client("unique-ids", "POST /ids"), "generate", null, reply(201, "a-1") + CLOSE).value())
+        assertThat(call(client("unique-ids", "POST /ids"), "generate", null, reply(201, "a-1") + CLOSE)
+                        .value())
                 .isEqualTo("a-1");
         ClientProcess bank = client("bank", BANK);
-        assertThat(call(bank, "open", Map.of(0L, 10L), reply(200, "")).outcome()).isEqualTo(OK);
+        assertThat(call(bank, "open", Map.of(0L, 10L), reply(200, "")).outcome())
+                .isEqualTo(OK);
         assertThat(server.requests.get(3)).endsWith("{\"0\":10}");
         assertThat(call(bank, "read", null, reply(200, "{\"0\":10}")).value()).isEqualTo(Map.of(0L, 10L));
     }
@@ -190,9 +225,12 @@ class HttpClientsTest {
         resend = "yes";
         ClientProcess client = client("bank", BANK);
 
-        assertThat(call(client, "transfer", TRANSFER, CLOSE, reply(503, ""), reply(200, "")).outcome()).isEqualTo(OK);
+        assertThat(call(client, "transfer", TRANSFER, CLOSE, reply(503, ""), reply(200, ""))
+                        .outcome())
+                .isEqualTo(OK);
         assertThat(server.requests).hasSize(3).containsOnly(server.requests.get(0));
-        assertThat(call(client, "transfer", TRANSFER, CLOSE, reply(409, "")).outcome()).isEqualTo(INFO);
+        assertThat(call(client, "transfer", TRANSFER, CLOSE, reply(409, "")).outcome())
+                .isEqualTo(INFO);
         assertThat(server.requests.get(3)).isNotEqualTo(server.requests.get(0));
         assertThat(call(client, "transfer", TRANSFER, reply(409, "")).outcome()).isEqualTo(FAIL);
     }
