@@ -76,8 +76,8 @@ public final class InitCommand implements Callable<Integer> {
         if (check) {
             return check();
         }
-        write();
-        next("");
+        // A plain HTTP URL serves only the probe workload.
+        next(write().contains("\n  client: http") ? " --workload probe" : "");
         return ExitCode.VALID;
     }
 
@@ -95,7 +95,8 @@ public final class InitCommand implements Callable<Integer> {
         return code;
     }
 
-    private void write() throws IOException {
+    /** Returns the section that was added to an existing file. */
+    private String write() throws IOException {
         if (Files.exists(file)) {
             String added = Section.addTo(file, file.toString(), System.getenv());
             System.out.println("added to " + file + ":");
@@ -104,6 +105,7 @@ public final class InitCommand implements Callable<Integer> {
                     Secret.in(added).stream()
                             .filter(found -> !found.secret().value().startsWith("$"))
                             .toList()));
+            return added;
         } else {
             Path folder = file.toAbsolutePath().getParent();
             if (folder == null || !Files.isDirectory(folder)) {
@@ -111,6 +113,7 @@ public final class InitCommand implements Callable<Integer> {
             }
             Files.writeString(file, Section.example(), StandardOpenOption.CREATE_NEW);
             System.out.println(file + ": did not exist, so an example was written");
+            return "";
         }
     }
 
