@@ -18,6 +18,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ class HttpClientsTest {
     @Test
     void a_refused_connection_is_a_definite_failure() throws Exception {
         try (Socket notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             port = notListening.getLocalPort();
 
             assertThat(call(client("probe", "GET /"), "probe", null).outcome()).isEqualTo(FAIL);
