@@ -66,7 +66,7 @@ class ShopIT {
         assertThat(run.exitCode()).as(run.output()).isOne();
         assertThat(run.output())
                 .contains("were lost")
-                .containsPattern("F1 \\(partition mongo\\d \\| mongo\\d mongo\\d\\)");
+                .containsPattern("F1 \\(partition mongo\\d \\| mongo\\d mongo\\d, with mongo\\d as leader");
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class TimeStack {
                 counts[Outcome.OK.ordinal()][axis.cellOf(at)]++;
             }
         }
-        new RateRow("to " + run.test().topology().nameOf(node), counts, axis, "no requests").draw(html);
+        new RateRow("to " + run.names().of(node), counts, axis, "no requests").draw(html);
     }
 
     /** Transactions and queues have no function that only reads: a plain "none" would look like an outage. */

@@ -1,16 +1,16 @@
 package dev.faultline.harness.report.fault;
 
-import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.store.BalancingFigures;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Each replica's share of a balancer's requests, and how the balancer reacted to the loss of a replica. */
-public record BalancingBlock(List<BalancingFigures> groups, Topology topology) {
+public record BalancingBlock(List<BalancingFigures> groups, ServiceNames names) {
 
     public void draw(Html html) {
         html.open("section", "id", "balancing").leaf("h2", "Load balancing");
@@ -21,7 +21,7 @@ public record BalancingBlock(List<BalancingFigures> groups, Topology topology) {
                     List.of("replica", "share", "requests", "health checks"),
                     group.replicas().stream()
                             .map(replica -> List.of(
-                                    topology.nameOf(replica.node()),
+                                    names.of(replica.node()),
                                     String.format(Locale.ROOT, "%.1f\u00a0%%", 100 * replica.share()),
                                     Figures.count(replica.requests()),
                                     Figures.count(replica.healthChecks()))));
@@ -43,7 +43,7 @@ public record BalancingBlock(List<BalancingFigures> groups, Topology topology) {
     private List<String> row(BalancingFigures.Outage outage) {
         Long requests = outage.requests();
         return List.of(
-                outage.fault() + " on " + topology.nameOf(outage.node()),
+                outage.fault() + " on " + names.of(outage.node()),
                 requests == null ? Figures.DASH : Figures.count(requests),
                 duration(outage.trafficFor()),
                 duration(outage.shareBackAfter()));

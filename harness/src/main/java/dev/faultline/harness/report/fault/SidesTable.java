@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.fault;
 
-import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -165,15 +164,14 @@ final class SidesTable {
     }
 
     private String size(Side side) {
-        Topology topology = run.test().topology();
-        List<String> peers = topology.groups().stream()
-                .map(Topology.Group::nodes)
+        List<List<String>> groups = run.names().groups();
+        List<String> peers = groups.stream()
                 .filter(group -> group.containsAll(side.nodes()))
                 .findFirst()
-                .orElse(topology.groups().isEmpty() ? run.nodes() : List.of());
+                .orElse(groups.isEmpty() ? run.nodes() : List.of());
         int all = peers.size();
         int here = side.nodes().size();
-        if (!topology.groups().isEmpty() && here >= all) {
+        if (!groups.isEmpty() && here >= all) {
             return here == all ? "a whole group" : "nodes of several groups";
         }
         return 2 * here > all ? "the majority" : 2 * here == all ? "half of the nodes" : "a minority";

@@ -119,7 +119,7 @@ final class DetailsBlock {
                 html,
                 Figures.count(run.nodes().size(), "node", "nodes"),
                 run.observed().hasSamples() ? "resource usage of each node" : "resource usage was not measured");
-        if (!run.test().topology().members().isEmpty()) {
+        if (!run.names().nodes().isEmpty()) {
             new NodeTable(run).services(html);
         }
         if (run.observed().hasSamples()) {

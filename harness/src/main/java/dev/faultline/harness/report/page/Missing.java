@@ -153,7 +153,7 @@ final class Missing {
         } else if (cause.startsWith("no operation succeeded during")) {
             add(
                     cause,
-                    (run.test().topology().groups().isEmpty() ? "The majority of the nodes" : "The groups")
+                    (run.names().groups().isEmpty() ? "The majority of the nodes" : "The groups")
                             + " should have kept serving; the logs and errors show why it did not. If clients gave up during a leader election, use a longer --op-timeout. If the fault ended before the election did, use a longer --fault-hold (holdMillis in a schedule). If the faults are meant to be this short, use --safety-only.");
         } else if (cause.contains(" between faults, but --safety-only")) {
             add(

@@ -1,13 +1,12 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.stored.Observed;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.NodeMetric;
+import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
-import java.util.Objects;
 
 /** Every number that was sampled, as its mean and its greatest, by node. */
 final class NodeTable {
@@ -49,23 +48,19 @@ final class NodeTable {
 
     /** Which service each node runs. The stored files use the names of the nodes. */
     void services(Html html) {
-        Topology topology = run.test().topology();
+        ServiceNames names = run.names();
         html.open("div", "class", "scroll")
                 .open("table", "class", "nt")
                 .open("thead")
                 .open("tr");
         List.of("service", "node", "group", "zone").forEach(column -> html.leaf("th", column));
         html.close().close().open("tbody");
-        for (Topology.Member member : topology.members()) {
+        for (String node : names.nodes()) {
             html.open("tr")
-                    .leaf("td", member.name())
-                    .leaf("td", member.node())
-                    .leaf(
-                            "td",
-                            topology.groupOf(member.node())
-                                    .map(Topology.Group::name)
-                                    .orElse(Figures.DASH))
-                    .leaf("td", Objects.requireNonNullElse(member.zone(), Figures.DASH))
+                    .leaf("td", names.of(node))
+                    .leaf("td", node)
+                    .leaf("td", names.groupOf(node).orElse(Figures.DASH))
+                    .leaf("td", names.zoneOf(node).orElse(Figures.DASH))
                     .close();
         }
         html.close().close().close();

@@ -108,8 +108,7 @@ public final class Page {
             blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw));
         }
         if (!run.metrics().balancing().isEmpty()) {
-            BalancingBlock balancing =
-                    new BalancingBlock(run.metrics().balancing(), run.test().topology());
+            BalancingBlock balancing = new BalancingBlock(run.metrics().balancing(), run.names());
             blocks.add(new Block("balancing", "Balancing", balancing::draw));
         }
         blocks.add(new Block("logs", "Logs", new LogBlock(run, violations.isEmpty() ? null : violations.get(0))::draw));

@@ -94,7 +94,7 @@ public record RunData(
 
     /** A node as the page calls it. A name that is no service's is cut after so many characters. */
     public String name(String node, int chars) {
-        return test.topology().member(node).isPresent() ? names().of(node) : Shown.cut(node, chars);
+        return names().nodes().contains(node) ? names().of(node) : Shown.cut(node, chars);
     }
 
     public boolean valid() {

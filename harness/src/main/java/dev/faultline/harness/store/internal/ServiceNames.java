@@ -5,6 +5,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,24 @@ public record ServiceNames(Topology topology) {
     /** Quoted text, or a word with all that may belong to a path, a host name or an identifier. An arrow ends a word. */
     private static final Pattern TOKEN =
             Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(?:[\\w/@=]++|-(?!>)|[.:](?=\\w))++");
+
+    /** The nodes that run a service. */
+    public List<String> nodes() {
+        return topology.members().stream().map(Topology.Member::node).toList();
+    }
+
+    /** The nodes of each group. */
+    public List<List<String>> groups() {
+        return topology.groups().stream().map(Topology.Group::nodes).toList();
+    }
+
+    public Optional<String> groupOf(String node) {
+        return topology.groupOf(node).map(Topology.Group::name);
+    }
+
+    public Optional<String> zoneOf(String node) {
+        return topology.member(node).map(Topology.Member::zone);
+    }
 
     /** The name of a node. A service that is itself called like a node gets the prefix that selects it in targets. */
     public String of(String node) {

@@ -77,6 +77,6 @@ public final class MarkdownReport {
 
     /** Escapes text from a system or a user, so that Markdown shows it as it is. */
     public static String plain(String text) {
-        return text.replaceAll("\\p{Cntrl}", " ").replaceAll("([\\\\`*_\\[\\]<>|&~$#])", "\\\\$1");
+        return text.replaceAll("\\p{Cntrl}", " ").replaceAll("([\\\\`*_\\[\\]<>|])", "\\\\$1");
     }
 }
