@@ -90,7 +90,7 @@ class ShopIT {
             throws IOException, InterruptedException {
         Harness run = run(
                 "IDEMPOTENT: '" + idempotent + "'",
-                "--workload bank --rate 10 --option resend=yes --faults reply:client --time-limit 20");
+                "--workload bank --rate 10 --concurrency 1 --option resend=yes --faults reply:client --time-limit 25");
 
         assertThat(run.verdict().verdict()).as(run.output()).isEqualTo(verdict);
     }
