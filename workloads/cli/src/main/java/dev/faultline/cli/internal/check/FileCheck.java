@@ -122,7 +122,11 @@ public final class FileCheck implements CheckOutput.Checking {
                 verdict = new Unknown(String.valueOf(e.getMessage()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError | IllegalArgumentException e) {
+                // If closing a file throws the same error again, try-with-resources wraps it in this exception.
+                if (e instanceof IllegalArgumentException && !(e.getCause() instanceof OutOfMemoryError)) {
+                    throw e;
+                }
                 verdict = verdict instanceof Invalid
                         ? verdict
                         : new Unknown(
