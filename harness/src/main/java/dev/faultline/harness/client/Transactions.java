@@ -48,7 +48,31 @@ public interface Transactions extends Service {
 
         /** Appends to that list, in one statement. */
         void append(long list, long element) throws Exception;
+
+        /**
+         * The rows whose keys are at least {@code from} and less than {@code to}, read from the table in one statement.
+         * This method and the next two are needed only if the system {@linkplain Offered#offersQueries offers queries}.
+         */
+        default List<Row> rowsByKey(long from, long to) throws Exception {
+            throw new UnsupportedOperationException("this system has no range queries");
+        }
+
+        /**
+         * The rows whose values are at least {@code from} and less than {@code to}, read in one statement. If there is an
+         * index on the values, these are its entries, without a check against the table.
+         */
+        default List<Row> rowsByValue(long from, long to) throws Exception {
+            throw new UnsupportedOperationException("this system has no queries by value");
+        }
+
+        /** Deletes the row if it exists. */
+        default void delete(long row) throws Exception {
+            throw new UnsupportedOperationException("this system cannot delete rows");
+        }
     }
+
+    /** A row that a query returned. Queries may return rows in any order, and must see the transaction's own writes. */
+    record Row(long key, long value) {}
 
     /** A system that offers transactions. */
     interface Offered {
@@ -62,6 +86,11 @@ public interface Transactions extends Service {
          */
         default List<Option> storageOptions() {
             return List.of();
+        }
+
+        /** Whether its transactions can query ranges of keys and of values, and delete rows. Default: false. */
+        default boolean offersQueries() {
+            return false;
         }
 
         /** Whether the level serializable also isolates transactions on different nodes. Default: true. */
