@@ -39,6 +39,7 @@
     <module>workloads/systems/files</module>
     <module>workloads/systems/spark</module>
     <module>workloads/compose</module>
+    <module>workloads/kubernetes</module>
     <module>workloads/cli</module>
     <module>workloads</module>
   </modules>
@@ -70,6 +71,7 @@
     <duct-tape.version>1.0.8</duct-tape.version>
     <errorprone.version>2.42.0</errorprone.version>             <!-- newer needs JDK 21 -->
     <errorprone-annotations.version>2.48.0</errorprone-annotations.version>
+    <fabric8.version>7.6.1</fabric8.version>                     <!-- 8 brings Jackson 3 -->
     <fastutil.version>8.5.18</fastutil.version>
     <gson.version>2.13.2</gson.version>
     <grpc.version>1.82.0</grpc.version>
@@ -229,6 +231,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>faultline-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>faultline-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -298,6 +305,58 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-lts8on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client-api</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-core</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-apps</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-batch</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-policy</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-rbac</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-autoscaling</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <!-- It uses the HTTP client of the JDK instead of Vert.x. -->
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${fabric8.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
