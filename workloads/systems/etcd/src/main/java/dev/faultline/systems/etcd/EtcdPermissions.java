@@ -60,7 +60,14 @@ final class EtcdPermissions implements Permissions {
     public void setUp() throws DefiniteFailure {
         if (!succeeds(() -> EtcdChannel.logIn(channel, ROOT, rootPassword, timeout), EtcdGateway.NOT_ENABLED)) {
             AuthBlockingStub anonymous = inTime(AuthGrpc.newBlockingStub(channel));
-            addUser(anonymous, ROOT, rootPassword);
+            // etcd checks no password while authentication is off, and a wrong one would lock us out with everyone
+            // else.
+            if (!addUser(anonymous, ROOT, rootPassword)) {
+                throw new DefiniteFailure(
+                        "etcd has a user root whose password cannot be checked while authentication is"
+                                + " off; turn it on yourself with etcdctl auth enable, or delete that user");
+            }
+            addRole(anonymous, ROOT);
             anonymous.authEnable(AuthEnableRequest.getDefaultInstance());
         }
         asRoot(auth -> {
@@ -70,20 +77,24 @@ final class EtcdPermissions implements Permissions {
                         .setPassword(PASSWORD)
                         .build());
             }
+            addRole(auth, USER);
         });
     }
 
-    /** Adds a user with a role of the same name. Returns false if the user existed, whose password then stays. */
+    /** Returns false if the user existed, whose password then stays. */
     private static boolean addUser(AuthBlockingStub auth, String name, String password) {
         var user = AuthUserAddRequest.newBuilder().setName(name).setPassword(password);
-        boolean added = succeeds(() -> auth.userAdd(user.build()), "user name already exists");
+        return succeeds(() -> auth.userAdd(user.build()), "user name already exists");
+    }
+
+    /** Gives a user the role of the same name. */
+    private static void addRole(AuthBlockingStub auth, String name) {
         succeeds(
                 () -> auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(name).build()), "role name already exists");
         auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
                 .setUser(name)
                 .setRole(name)
                 .build());
-        return added;
     }
 
     /** Logs in before the run, because checking a password takes etcd about 100 ms of CPU time. */
