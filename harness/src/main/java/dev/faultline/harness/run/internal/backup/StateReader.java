@@ -5,6 +5,7 @@ import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.internal.backup.BackupRecord.State;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the workload's whole state on every node that clients connect to, until the answers have settled. */
 public final class StateReader {
     private static final Duration PACE = Duration.ofMillis(250);
-    /** How long a node that has no data, or does not answer, gets to catch up. Some standbys never answer. */
+    /** How long a node gets to catch up, and a restore that goes on in the background may stall. Some standbys never answer. */
     private static final Duration TO_CATCH_UP = Duration.ofSeconds(5);
 
     private final List<Node> nodes;
@@ -59,7 +60,7 @@ public final class StateReader {
         }
     }
 
-    /** @param limit how long each wait may take */
+    /** @param limit how long the answers may go on changing */
     public StateReader(
             List<Node> nodes,
             Connector connector,
@@ -107,15 +108,18 @@ public final class StateReader {
      * Reads until the nodes agree and their state no longer changes, or until the time is over.
      *
      * @param required how many nodes have to answer
-     * @throws IllegalStateException if fewer do
+     * @throws IllegalStateException if fewer do, or the state is still changing
      */
     public Round restored(int required) {
-        Round round = until(now -> now.answered().size() >= required
-                && now.states().size() == 1
-                && hasLasted(now, now.states().keySet().stream().anyMatch(checker::isBlank) ? TO_CATCH_UP : PACE));
+        Round round = until(
+                now -> now.answered().size() >= required && now.states().size() == 1 && hasLasted(now, TO_CATCH_UP));
         if (round.answered().size() < required) {
             throw new IllegalStateException(
                     "reads failed after the restore: " + round.errors().get(0));
+        }
+        if (!hasLasted(round, TO_CATCH_UP)) {
+            throw new IllegalStateException("the restored state was still changing after " + Durations.compact(limit)
+                    + "; raise --recovery-time");
         }
         return round;
     }
@@ -125,7 +129,7 @@ public final class StateReader {
     }
 
     private Round until(Predicate<Round> settled) {
-        long deadline = clock.nanos() + limit.toNanos();
+        long deadline = clock.nanos() + limit.plus(TO_CATCH_UP).toNanos();
         Round round = read();
         while (!settled.test(round) && clock.nanos() < deadline) {
             clock.pause(PACE.toNanos());

@@ -69,6 +69,23 @@ class StateReaderTest {
     }
 
     @Test
+    void a_restore_that_stalls_is_read_when_it_has_ended_and_the_wait_is_not_part_of_its_time() {
+        long start = cluster.clock.peek();
+        StateReader.Round round =
+                reader((node, time) -> time < 4 ? List.of(2L) : List.of(1L, 2L)).restored(2);
+
+        assertThat(round.stored()).containsExactly(new BackupRecord.State(List.of("n1", "n2"), "#{1 2}"));
+        assertThat((round.since() - start) / 1e9).isBetween(4.0, 4.5);
+    }
+
+    @Test
+    void a_state_that_still_changes_when_the_time_is_over_is_not_the_restored_state() {
+        assertThatThrownBy(
+                        () -> reader((node, time) -> List.of(time.longValue())).restored(2))
+                .hasMessageContaining("still changing");
+    }
+
+    @Test
     void nodes_that_never_agree_are_all_recorded_and_one_that_no_longer_answers_is_not_ignored() {
         assertThat(reader((node, time) -> node.equals("n1") ? List.of(1L) : List.of())
                         .restored(2)
