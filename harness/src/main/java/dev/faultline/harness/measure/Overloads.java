@@ -61,7 +61,7 @@ final class Overloads {
         this.offer = offer;
         this.end = end;
         long start = calls.size() == 0 ? 0 : calls.invokedAt(0);
-        this.triggers = Trigger.of(offer.pacing(), start, faults);
+        this.triggers = Trigger.of(offer, start, faults);
         long first = triggers.isEmpty() ? start : triggers.get(0).began();
         this.before = new Span((start + first) / 2, unaffectedBy(first, (start + 3 * first) / 4));
     }

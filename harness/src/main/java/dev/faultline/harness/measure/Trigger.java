@@ -1,7 +1,6 @@
 package dev.faultline.harness.measure;
 
-import dev.faultline.harness.generator.Pacing;
-import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.measure.internal.Offer;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.internal.Episode;
 import java.util.ArrayList;
@@ -16,23 +15,14 @@ import java.util.Objects;
 record Trigger(String name, long began, long ended, boolean hasBurst, boolean hasFault) {
 
     /**
-     * All triggers in order of time. A burst is a stretch of stages above the rate at which the load ends.
+     * All triggers in order of time.
      *
      * @param start when the first stage began
      */
-    static List<Trigger> of(Pacing pacing, long start, FaultsRecord faults) {
+    static List<Trigger> of(Offer offer, long start, FaultsRecord faults) {
         List<Trigger> all = new ArrayList<>();
-        long at = start;
-        for (Pacing.Stage stage : pacing.stages()) {
-            long until = stage.length() == null
-                    ? Long.MAX_VALUE
-                    : at + stage.length().toNanos();
-            double peak = Math.max(stage.from(), stage.to());
-            if (peak > pacing.last()) {
-                all.add(new Trigger("the burst of " + Amounts.plain(peak) + " op/s", at, until, true, false));
-            }
-            at = until;
-        }
+        offer.bursts(start)
+                .forEach(burst -> all.add(new Trigger(burst.name(), burst.began(), burst.ended(), true, false)));
         for (Episode fault : Episode.of(faults.faults())) {
             long healed = Objects.requireNonNullElse(fault.healEnd(), Long.MAX_VALUE);
             all.add(new Trigger(fault.title(), fault.injectStart(), healed, false, true));

@@ -2,6 +2,7 @@ package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryFormatException;
+import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Recovered;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import dev.faultline.checkers.sanity.LogPatterns;
@@ -26,6 +27,7 @@ import dev.faultline.harness.measure.breakdown.AskedLevels;
 import dev.faultline.harness.measure.breakdown.LevelComparison;
 import dev.faultline.harness.measure.breakdown.Partitions;
 import dev.faultline.harness.measure.breakdown.Takeovers;
+import dev.faultline.harness.measure.internal.Offer;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.option.Options;
@@ -59,10 +61,12 @@ import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeSample;
+import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.RequestCount;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.HasLogPatterns;
@@ -146,7 +150,8 @@ public final class Judge {
         Ending ending = Ending.of(folder);
         checked = ending.contradiction(checked).map(checked::with).orElse(checked);
         MetricsRecord measured = measured(folder, test, checked, earlier.inWindow(history), faults, earlier);
-        AlertAnalysis.write(folder, test.topology(), faults, () -> new LoadSpan(test, history, faults).end());
+        RateFigures rate = measured.rate();
+        AlertAnalysis.write(folder, test.topology(), faults, () -> load(folder, test, history, faults, rate));
         checked = OverloadVerdict.find(measured).map(checked::with).orElse(checked);
         Verdict ofWorkload = checked.findings().get(0).verdict();
         Optional<BackupVerdict> backup =
@@ -169,6 +174,21 @@ public final class Judge {
             LOG.warn("{} cannot be made executable", folder.replay());
         }
         return verdict;
+    }
+
+    private static AlertAnalysis.Load load(
+            RunFolder folder, TestRecord test, History history, FaultsRecord faults, @Nullable RateFigures rate) {
+        Offer offer = RunConditions.offer(test, folder);
+        long start = history.operations().stream()
+                .mapToLong(Operation::invokedAt)
+                .min()
+                .orElse(0);
+        List<Burst> bursts = offer == null || rate == null
+                ? List.of()
+                : offer.bursts(start).stream()
+                        .map(burst -> burst.untilWorkedOff(rate.overloads()))
+                        .toList();
+        return new AlertAnalysis.Load(new LoadSpan(test, history, faults).end(), bursts);
     }
 
     private LogPatterns logPatterns(FaultsRecord faults) {

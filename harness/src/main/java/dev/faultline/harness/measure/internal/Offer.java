@@ -1,8 +1,11 @@
 package dev.faultline.harness.measure.internal;
 
 import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.DroppedRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,5 +17,22 @@ import java.util.List;
 public record Offer(Pacing pacing, List<DroppedRequest> dropped, Duration recoveryTime) {
     public Offer {
         dropped = List.copyOf(dropped);
+    }
+
+    /** @param start when the first stage began */
+    public List<Burst> bursts(long start) {
+        List<Burst> all = new ArrayList<>();
+        long at = start;
+        for (Pacing.Stage stage : pacing.stages()) {
+            long until = stage.length() == null
+                    ? Long.MAX_VALUE
+                    : at + stage.length().toNanos();
+            double peak = Math.max(stage.from(), stage.to());
+            if (peak > pacing.last()) {
+                all.add(new Burst("the burst of " + Amounts.plain(peak) + " op/s", at, until));
+            }
+            at = until;
+        }
+        return all;
     }
 }

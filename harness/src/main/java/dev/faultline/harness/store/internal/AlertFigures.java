@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param observedUntil when Prometheus was last polled
  * @param alerts in the order in which they became active
  * @param gaps the times in which an alert could have been missed
+ * @param bursts of the load, each until the system had worked it off
  * @param early the titles of the alerts that fired before the first fault
  * @param faults the alerts that began to fire between each fault and the next
  */
@@ -27,6 +28,7 @@ public record AlertFigures(
         long observedUntil,
         List<Alert> alerts,
         List<Gap> gaps,
+        List<Burst> bursts,
         List<String> early,
         List<OfFault> faults) {
 
@@ -36,6 +38,7 @@ public record AlertFigures(
     public AlertFigures {
         alerts = List.copyOf(alerts);
         gaps = List.copyOf(gaps);
+        bursts = List.copyOf(bursts);
         early = List.copyOf(early);
         faults = List.copyOf(faults);
     }

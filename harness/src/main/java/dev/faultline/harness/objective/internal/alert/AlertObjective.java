@@ -19,6 +19,12 @@ public sealed interface AlertObjective permits RaisesAlert, Silence {
 
     Measured measure(AlertFigures alerts, MetricsRecord metrics, FaultsRecord faults);
 
+    /** Says that a bound is shorter than the time that a change needs to reach the rules. */
+    static String tooRare(long timeToNotice) {
+        return "Prometheus may need " + Unit.DURATION.print((double) timeToNotice)
+                + " to notice a change; raise the bound, or scrape and evaluate more often";
+    }
+
     /**
      * Reads {@code alert:kill@app=ReplicaDown<10s} or {@code silent-after<=5s}.
      *

@@ -9,7 +9,7 @@ import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertFigures.Between;
 import dev.faultline.harness.store.internal.AlertFigures.Gap;
-import dev.faultline.harness.store.internal.PrometheusRecord;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.PrometheusRecord.Rule;
 import java.util.Comparator;
 import java.util.List;
@@ -20,13 +20,11 @@ import java.util.Optional;
  * Each of some faults must raise an alert within a bound.
  *
  * <p>A fault meets the bound only through an alert that nothing else explains: its condition became true after the fault
- * began, it fired before another fault or the end of the load could contribute, and its rule raised no false alarm. A
+ * began, it fired before another fault, a burst or the end of the load could contribute, and its rule raised no false alarm. A
  * fault misses the bound only if Prometheus was watched all the time and no alert of that name fired. Everything in
  * between is undecided.
  */
 public record RaisesAlert(FaultFilter faults, String alert, long bound) implements AlertObjective {
-    /** A change needs one scrape and one evaluation to reach an alert. */
-    private static final int INTERVALS_TO_NOTICE = 2;
 
     @Override
     public String metric() {
@@ -108,15 +106,28 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
                     .findFirst()
                     .map(other -> name(other) + " may have raised " + alert.title() + " instead of " + name(fault)
                             + "; keep the faults further apart")
+                    .or(() -> burstBetween(from - timeToNotice(), to)
+                            .map(burst -> burst.name() + " may have raised " + alert.title() + " instead of "
+                                    + name(fault) + "; keep bursts and faults further apart"))
                     .or(this::falseAlarm);
         }
 
-        /** A rule that also fires far from any fault may have fired during this one by chance. */
+        private Optional<Burst> burstBetween(long from, long to) {
+            return figures.bursts().stream()
+                    .filter(burst -> burst.overlaps(from, to))
+                    .findFirst();
+        }
+
+        /** A rule that also fires far from any fault or burst may have fired during this one by chance. */
         private Optional<String> falseAlarm() {
             long aftermath = Math.max(objective.bound, timeToNotice());
             return figures.alerts().stream()
                     .filter(alert -> alert.name().equals(objective.alert))
                     .filter(alert -> alert.active().by() > 0 && alert.firedBefore(figures.loadEnd()))
+                    .filter(alert -> burstBetween(
+                                    alert.active().after() - aftermath,
+                                    alert.active().by())
+                            .isEmpty())
                     .filter(alert -> all.stream()
                             .noneMatch(other ->
                                     other.injectStart() <= alert.active().by()
@@ -139,6 +150,10 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
             long held = Objects.requireNonNullElse(fault.healStart(), deadline()) - fault.began();
             boolean pending = during().stream().anyMatch(alert -> alert.active().by() >= fault.injectStart());
             boolean reachable = rules().stream().anyMatch(rule -> rule.pendingFor() < objective.bound);
+            if (reachable && objective.bound < timeToNotice()) {
+                return Measured.gap(name(fault) + " did not raise " + objective.alert + " in time, but "
+                        + AlertObjective.tooRare(timeToNotice()));
+            }
             if (held < objective.bound && reachable && (pending || held < timeToNotice())) {
                 return Measured.gap(name(fault) + " lasted only " + print(held) + ", which is too short for "
                         + objective.alert + " to fire; raise --fault-hold");
@@ -169,7 +184,7 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
         }
 
         private long timeToNotice() {
-            return INTERVALS_TO_NOTICE * PrometheusRecord.interval(rules());
+            return figures.prometheus().timeToNotice(rules());
         }
     }
 

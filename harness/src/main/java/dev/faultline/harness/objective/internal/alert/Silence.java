@@ -8,8 +8,8 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertFigures.Between;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.Episode;
-import dev.faultline.harness.store.internal.PrometheusRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * No alert may fire while the system is healthy. A healthy period begins {@code bound} after the recovery from a fault,
- * and ends with the next fault or with the load: without traffic, alerts fire and clear for reasons of their own.
+ * and ends with the next fault or with the load: without traffic, alerts fire and clear for reasons of their own. A
+ * burst of load interrupts the period as a fault does.
  */
 public record Silence(long bound) implements AlertObjective {
     @Override
@@ -51,8 +52,12 @@ public record Silence(long bound) implements AlertObjective {
             }
             long end = Math.min(Episode.nextStart(episodes, i), figures.loadEnd());
             Optional<Long> recovered = recoveryTime(episode, metrics).map(took -> healed + took);
-            Period period = new Period(figures, episode, firstFault, recovered.orElse(healed), bound, end);
-            periods.add(recovered.isPresent() ? period.measure(fired) : period.leftOver(fired));
+            Period period = new Period(figures, episode.title(), firstFault, recovered.orElse(healed), bound, end);
+            if (recovered.isPresent()) {
+                period.aroundBursts().forEach(calm -> periods.add(calm.measure(fired)));
+            } else {
+                periods.add(period.leftOver(fired));
+            }
         }
         return Measured.all(periods)
                 .or("the system was never healthy for longer than " + print(bound)
@@ -92,35 +97,57 @@ public record Silence(long bound) implements AlertObjective {
                 .map(FaultFigures.Recovered::nanos);
     }
 
-    private record Period(
-            AlertFigures figures, Episode episode, long firstFault, long recovered, long bound, long end) {
+    private record Period(AlertFigures figures, String cause, long firstFault, long recovered, long bound, long end) {
         long start() {
             return recovered + bound;
         }
 
+        /** The parts of this period that no burst disturbs. Each must be silent from the bound after its own beginning. */
+        List<Period> aroundBursts() {
+            List<Period> parts = new ArrayList<>();
+            Period rest = this;
+            for (Burst burst : figures.bursts()) {
+                if (burst.overlaps(rest.recovered, end)) {
+                    if (rest.start() < burst.began()) {
+                        parts.add(new Period(figures, rest.cause, firstFault, rest.recovered, bound, burst.began()));
+                    }
+                    rest = new Period(figures, burst.name(), firstFault, Math.min(burst.ended(), end), bound, end);
+                }
+            }
+            parts.add(rest);
+            return parts;
+        }
+
         Measured measure(List<Alert> all) {
+            long toNotice =
+                    figures.prometheus().timeToNotice(figures.prometheus().alertRules());
             List<Alert> fired =
                     all.stream().filter(alert -> alert.firedBefore(end)).toList();
             Optional<Alert> noisy =
                     fired.stream().filter(this::firedWhileHealthy).max(Comparator.comparingLong(this::lastSeenFiring));
             if (noisy.isPresent()) {
                 long late = Math.min(end, lastSeenFiring(noisy.get())) - recovered;
-                String sentence = noisy.get().title() + " was firing " + print(late) + " after the recovery from "
-                        + episode.title();
+                String sentence =
+                        noisy.get().title() + " was firing " + print(late) + " after the recovery from " + cause;
+                long toClear = figures.prometheus()
+                        .timeToNotice(
+                                figures.prometheus().alertRules(noisy.get().name()));
+                if (late < toClear) {
+                    return Measured.gap(sentence + ", but " + AlertObjective.tooRare(toClear));
+                }
                 return new Measured(List.of(new Measured.Sample((double) late, true, sentence)), List.of());
             }
-            // Silence says nothing unless every rule was evaluated in the period.
-            if (end - start() < PrometheusRecord.interval(figures.prometheus().alertRules())) {
+            // Silence says nothing unless every rule was evaluated on data from the period.
+            if (end - start() < toNotice) {
                 return leftOver(all);
             }
             Optional<String> doubt = doubt(fired);
             if (doubt.isPresent()) {
-                return Measured.gap("after the recovery from " + episode.title() + ", " + doubt.get());
+                return Measured.gap("after the recovery from " + cause + ", " + doubt.get());
             }
             long took = fired.stream().mapToLong(this::clearedBy).reduce(recovered, Math::max) - recovered;
             return Measured.of(
-                    (double) took,
-                    "the alerts were silent from " + print(took) + " after the recovery from " + episode.title());
+                    (double) took, "the alerts were silent from " + print(took) + " after the recovery from " + cause);
         }
 
         /** An alert that appeared in a gap around the first fault may be older than that fault. */
@@ -169,7 +196,7 @@ public record Silence(long bound) implements AlertObjective {
         Measured leftOver(List<Alert> all) {
             return stillFiring(all)
                     .map(alert -> Measured.gap(alert.title() + " had not cleared " + print(bound) + " after "
-                            + episode.title() + ", but no healthy period under load followed;"
+                            + cause + ", but no healthy period under load followed;"
                             + " raise --fault-interval or --time-limit"))
                     .orElse(new Measured(List.of(), List.of()));
         }

@@ -12,6 +12,7 @@ import dev.faultline.harness.store.internal.AlertFigures.Gap;
 import dev.faultline.harness.store.internal.AlertFigures.OfFault;
 import dev.faultline.harness.store.internal.AlertFigures.Raised;
 import dev.faultline.harness.store.internal.AlertPoll;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.Episode;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
@@ -23,11 +24,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Relates the alerts of a stored run to its faults. */
 public final class AlertAnalysis {
     private AlertAnalysis() {}
+
+    /** @param end when the clients stopped */
+    public record Load(long end, List<Burst> bursts) {}
 
     /**
      * Computes and writes {@code alerts.json}.
@@ -36,7 +40,7 @@ public final class AlertAnalysis {
      * @throws IllegalArgumentException in one line if a file is damaged
      */
     public static Optional<AlertFigures> write(
-            RunFolder folder, Topology topology, FaultsRecord faults, LongSupplier loadEnd) {
+            RunFolder folder, Topology topology, FaultsRecord faults, Supplier<Load> load) {
         try {
             if (!Files.exists(PrometheusRecord.in(folder))) {
                 Files.deleteIfExists(AlertFigures.in(folder));
@@ -47,7 +51,7 @@ public final class AlertAnalysis {
             if (Files.exists(AlertPoll.in(folder))) {
                 JsonLines.read(AlertPoll.in(folder), AlertPoll.class, tracker::add);
             }
-            AlertFigures figures = of(prometheus, tracker, topology, faults, loadEnd.getAsLong());
+            AlertFigures figures = of(prometheus, tracker, topology, faults, load.get());
             Json.write(AlertFigures.in(folder), figures);
             return Optional.of(figures);
         } catch (IOException e) {
@@ -56,7 +60,7 @@ public final class AlertAnalysis {
     }
 
     static AlertFigures of(
-            PrometheusRecord prometheus, AlertTracker tracker, Topology topology, FaultsRecord faults, long loadEnd) {
+            PrometheusRecord prometheus, AlertTracker tracker, Topology topology, FaultsRecord faults, Load load) {
         List<Alert> alerts = tracker.alerts();
         long until = Math.max(0, tracker.observedUntil());
         List<Gap> gaps = new ArrayList<>(tracker.gaps());
@@ -80,7 +84,7 @@ public final class AlertAnalysis {
         for (int i = 0; i < episodes.size(); i++) {
             ofFaults.add(ofFault(episodes.get(i), alerts, firstFault, Episode.nextStart(episodes, i)));
         }
-        return new AlertFigures(prometheus, topology, loadEnd, until, alerts, gaps, early, ofFaults);
+        return new AlertFigures(prometheus, topology, load.end(), until, alerts, gaps, load.bursts(), early, ofFaults);
     }
 
     private static OfFault ofFault(Episode episode, List<Alert> alerts, long firstFault, long nextFault) {

@@ -14,17 +14,26 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The parts of Prometheus's HTTP API that a run needs. Secrets are masked in all text that comes from it. */
 final class PrometheusApi {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int TIMEOUT_MILLIS = 3000;
+    private static final Pattern DURATION_PART = Pattern.compile("(\\d{1,4})([a-z]+)");
+    private static final Map<String, Duration> UNITS = Map.of(
+            "ms", Duration.ofMillis(1),
+            "s", Duration.ofSeconds(1),
+            "m", Duration.ofMinutes(1),
+            "h", Duration.ofHours(1),
+            "d", Duration.ofDays(1));
 
     private final String base;
 
@@ -41,8 +50,11 @@ final class PrometheusApi {
      */
     record RuleState(String id, Rule rule, String evaluatedAt, String error, List<Active> active) {}
 
-    /** @param health {@code up}, {@code down}, or {@code unknown} before the first scrape */
-    record Target(String name, String health, String error) {
+    /**
+     * @param health {@code up}, {@code down}, or {@code unknown} before the first scrape
+     * @param delay the interval of its scrapes plus their timeout; 0 before Prometheus 2.30, which reports neither
+     */
+    record Target(String name, String health, String error, long delay) {
         boolean isUp() {
             return health.equals("up");
         }
@@ -89,7 +101,8 @@ final class PrometheusApi {
             targets.add(new Target(
                     text(labels, "instance") + " of the job " + text(labels, "job"),
                     text(target, "health"),
-                    text(target, "lastError")));
+                    text(target, "lastError"),
+                    duration(target, "scrapeInterval") + duration(target, "scrapeTimeout")));
         }
         return targets;
     }
@@ -143,6 +156,16 @@ final class PrometheusApi {
 
     private static long nanos(JsonNode json, String field) {
         return Math.round(json.path(field).asDouble() * 1e9);
+    }
+
+    /** Reads a duration such as {@code 1m30s}. */
+    private static long duration(JsonNode json, String field) {
+        return DURATION_PART
+                .matcher(json.path(field).asText())
+                .results()
+                .mapToLong(part -> Long.parseLong(part.group(1))
+                        * UNITS.getOrDefault(part.group(2), Duration.ZERO).toNanos())
+                .sum();
     }
 
     /** A reply without the list must not pass for an empty one. */

@@ -177,7 +177,6 @@ final class PrometheusSetup {
         states.stream()
                 .filter(state -> !state.error().isEmpty())
                 .forEach(state -> warnings.add("the rule " + state.rule().name() + " fails: " + state.error()));
-        warnings.addAll(RuleWarnings.of(alertRules, plan, objectives));
         if (host != null && host.node() != null && !plan.faults().isEmpty()) {
             warnings.add(host.name()
                     + " is a node, so faults can hit Prometheus itself and leave objectives on alerts undecided");
@@ -191,7 +190,18 @@ final class PrometheusSetup {
                 + count(targets.size(), "target")
                 + (own ? "" : " every " + Durations.compact(MonitoringOptions.interval(monitoring))) + " and has "
                 + count(alertRules.size(), "alerting rule");
-        return new PrometheusRecord(source, host == null ? null : host.node(), rules, plots, warnings);
+        String node = host == null ? null : host.node();
+        long delay = scrapeDelay(targets, rules);
+        warnings.addAll(
+                RuleWarnings.of(new PrometheusRecord(source, node, delay, rules, plots, List.of()), plan, objectives));
+        return new PrometheusRecord(source, node, delay, rules, plots, warnings);
+    }
+
+    /** A Prometheus that does not report its scrape intervals is assumed to scrape as often as it evaluates. */
+    private static long scrapeDelay(List<Target> targets, List<Rule> rules) {
+        long longest =
+                targets.stream().filter(Target::isUp).mapToLong(Target::delay).reduce(0, Math::max);
+        return longest > 0 ? longest : PrometheusRecord.interval(rules);
     }
 
     /** The user's own Prometheus may have targets that exist only in production. */

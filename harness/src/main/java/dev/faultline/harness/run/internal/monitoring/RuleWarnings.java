@@ -5,6 +5,7 @@ import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
 import dev.faultline.harness.objective.internal.alert.RaisesAlert;
+import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.PrometheusRecord.Rule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,32 +14,36 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the alerting rules that the planned faults are too short to raise. */
+/** Finds the alerting rules that the planned faults are too short to raise, and the bounds that Prometheus is too slow for. */
 final class RuleWarnings {
     private static final int LISTED = 5;
 
     private RuleWarnings() {}
 
     /** A rule that an objective names is compared with the shortest fault of that kind, any other with the longest fault. */
-    static List<String> of(List<Rule> alertRules, FaultPlan plan, List<AlertObjective> objectives) {
+    static List<String> of(PrometheusRecord prometheus, FaultPlan plan, List<AlertObjective> objectives) {
+        List<Rule> alertRules = prometheus.alertRules();
         List<String> warnings = new ArrayList<>();
         List<Rule> others = new ArrayList<>(alertRules);
         for (AlertObjective objective : objectives) {
+            List<Rule> named =
+                    objective instanceof RaisesAlert raises ? prometheus.alertRules(raises.alert()) : alertRules;
+            long toNotice = prometheus.timeToNotice(named);
+            if (objective.bound() < toNotice) {
+                warnings.add(objective.metric() + " may stay undecided, because " + AlertObjective.tooRare(toNotice));
+            }
             if (objective instanceof RaisesAlert raises) {
-                List<Rule> named = alertRules.stream()
-                        .filter(rule -> rule.name().equals(raises.alert()))
-                        .toList();
                 others.removeAll(named);
                 String kind = raises.faults().kind();
                 holds(plan.faults().stream().filter(fault -> fault.kind().equals(kind)))
                         .min(Duration::compareTo)
-                        .flatMap(hold -> tooSlow(named, "a " + kind + " fault lasts only ", hold))
+                        .flatMap(hold -> tooSlow(prometheus, named, "a " + kind + " fault lasts only ", hold))
                         .ifPresent(warnings::add);
             }
         }
         holds(plan.faults().stream())
                 .max(Duration::compareTo)
-                .flatMap(hold -> tooSlow(others, "the longest fault lasts only ", hold))
+                .flatMap(hold -> tooSlow(prometheus, others, "the longest fault lasts only ", hold))
                 .ifPresent(warnings::add);
         return warnings.stream().distinct().toList();
     }
@@ -47,18 +52,19 @@ final class RuleWarnings {
         return faults.map(PlanEntry::hold);
     }
 
-    /** The condition must hold at two evaluations that are {@code for} apart, and the first may come an interval late. */
-    private static Optional<String> tooSlow(List<Rule> rules, String faults, Duration hold) {
+    /** The condition must hold at two evaluations that are {@code for} apart, and the first may come late. */
+    private static Optional<String> tooSlow(
+            PrometheusRecord prometheus, List<Rule> rules, String faults, Duration hold) {
         List<Rule> slow = rules.stream()
-                .filter(rule -> rule.pendingFor() + rule.interval() > hold.toNanos())
+                .filter(rule -> rule.pendingFor() + prometheus.timeToNotice(List.of(rule)) > hold.toNanos())
                 .toList();
         if (slow.isEmpty()) {
             return Optional.empty();
         }
         String names = slow.stream()
                 .limit(LISTED)
-                .map(rule -> rule.name() + " (for: " + print(rule.pendingFor()) + ", evaluated every "
-                        + print(rule.interval()) + ")")
+                .map(rule -> rule.name() + " (for: " + print(rule.pendingFor()) + ", and up to "
+                        + print(prometheus.timeToNotice(List.of(rule))) + " to scrape and evaluate)")
                 .collect(Collectors.joining(", "));
         String more = slow.size() > LISTED ? " and " + (slow.size() - LISTED) + " more rules" : "";
         return Optional.of(

@@ -8,6 +8,8 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.run.internal.monitoring.Scenario.Span;
 import dev.faultline.harness.run.internal.monitoring.Scenario.Truth;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.OpenLoopFigures.Overload;
+import dev.faultline.harness.store.internal.Burst;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -183,6 +185,56 @@ class AlertObjectivesTest {
 
         run.pendingFor = 300;
         expect(RAISES, "invalid", "only pending");
+    }
+
+    @Test
+    void a_prometheus_that_looks_too_rarely_shows_neither_a_missing_alert_nor_a_stuck_one_nor_silence() {
+        run.kill(10, 20).scrapeDelay = 15;
+        expect(RAISES, "unknown", "Prometheus may need 16.00 s to notice");
+        expect("alert:kill=Down<30s", "unknown", "raise --fault-hold");
+        run.down(19, 20, 33);
+        expect(SILENT, "unknown", "Prometheus may need 16.00 s to notice");
+        run.alerts.clear();
+        run.down(19, 20, 45);
+        expect(SILENT, "invalid", "was firing");
+        run.alerts.clear();
+        run.scrapeDelay = 60;
+        expect(SILENT, "unknown", "never healthy");
+    }
+
+    @Test
+    void an_alert_that_a_burst_may_have_raised_is_not_credited_to_the_fault() {
+        run.kill(10, 20).down(11, 12, 21).burst(9, 14);
+        expect(RAISES, "unknown", "the burst may have raised");
+        run.bursts.clear();
+        run.burst(40, 45).down(41, 42, 46);
+        expect(RAISES, "valid", "2.00 s");
+    }
+
+    @Test
+    void a_burst_interrupts_the_healthy_period() {
+        run.kill(10, 20).burst(35, 40).down(36, 37, 43);
+        expect(SILENT, "valid", "silent from 3.00 s after the recovery from the burst");
+        run.alert("Other", "x", 30, 30, 31);
+        expect(SILENT, "invalid", "after the recovery from F1");
+        run.alerts.clear();
+        run.down(36, 37, 50);
+        expect(SILENT, "invalid", "after the recovery from the burst");
+        run.bursts.clear();
+        run.burst(15, 99);
+        expect(SILENT, "unknown", "never healthy");
+    }
+
+    @Test
+    void a_burst_lasts_until_goodput_is_back() {
+        Burst burst = new Burst("", 10, 20);
+
+        assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 10, 20, 90, Overload.RECOVERED, 7L, ""))))
+                .isEqualTo(new Burst("", 10, 27));
+        assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 10, 20, 90, Overload.METASTABLE, 7L, ""))))
+                .isEqualTo(new Burst("", 10, 90));
+        assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 30, 40, 90, Overload.RECOVERED, 7L, ""))))
+                .isEqualTo(burst);
     }
 
     @Test

@@ -26,7 +26,8 @@ class AlertPollerTest {
                 {"groups": [{"name": "g", "file": "f", "interval": 1, "rules": [
                   {"type": "alerting", "name": "Down", "duration": 2, "health": "%s", "lastError": "too many samples",
                    "lastEvaluation": "%s", "alerts": [{"state": "firing", "labels": {"alertname": "Down", "job": "a"}}]}]}],
-                 "activeTargets": [{"health": "%s", "labels": {"job": "a", "instance": "n1:80"}},
+                 "activeTargets": [{"health": "%s", "labels": {"job": "a", "instance": "n1:80"},
+                                    "scrapeInterval": "1m30s", "scrapeTimeout": "500ms"},
                                    {"health": "down", "labels": {"job": "a", "instance": "production:80"}}]}
                 """.formatted(health, evaluatedAt, target);
     }
@@ -78,6 +79,11 @@ class AlertPollerTest {
         assertThat(poller.poll().down()).isEmpty();
         data = state("ok", "t1", "down");
         assertThat(poller.poll().down()).containsExactly("n1:80 of the job a");
+    }
+
+    @Test
+    void a_target_is_late_by_its_interval_and_its_timeout() throws IOException {
+        assertThat(api.targets()).map(PrometheusApi.Target::delay).containsExactly(90_500_000_000L, 0L);
     }
 
     @Test

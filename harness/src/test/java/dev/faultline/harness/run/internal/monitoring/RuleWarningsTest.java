@@ -7,6 +7,7 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.fault.process.Pause;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
+import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.PrometheusRecord.Rule;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +21,12 @@ class RuleWarningsTest {
 
     private static List<String> warnings(int pendingFor, int interval, String objective) {
         Rule rule = new Rule("Down", true, "up == 0", Scenario.nanos(pendingFor), Scenario.nanos(interval));
+        return warnings(0, objective, rule);
+    }
+
+    private static List<String> warnings(int scrapeDelay, String objective, Rule... rules) {
         return RuleWarnings.of(
-                List.of(rule),
+                new PrometheusRecord("", null, Scenario.nanos(scrapeDelay), List.of(rules), List.of(), List.of()),
                 SHORT_KILL_AND_LONG_PAUSE,
                 AlertObjective.parse(objective).stream().toList());
     }
@@ -37,9 +42,31 @@ class RuleWarningsTest {
     }
 
     @Test
+    void slow_scrapes_and_recording_rules_must_fit_into_the_fault_and_the_bound() {
+        Rule down = new Rule("Down", true, "job:up == 0", 0, Scenario.nanos(1));
+        Rule recorded = new Rule("job:up", false, "min(instance:up) or job:up", 0, Scenario.nanos(2));
+        Rule source = new Rule("instance:up", false, "up", 0, Scenario.nanos(4));
+        Rule unrelated = new Rule("job:u", false, "up", 0, Scenario.nanos(60));
+
+        assertThat(warnings(2, "alert:kill=Down<9s", down, recorded, unrelated)).isEmpty();
+        assertThat(warnings(5, "alert:kill=Down<9s", down))
+                .singleElement()
+                .asString()
+                .contains("a kill fault");
+        assertThat(warnings(2, "alert:pause=Down<8s", down, recorded, source))
+                .singleElement()
+                .asString()
+                .contains("alert:pause=Down", "may need 9.00 s");
+        assertThat(warnings(15, "silent-after<5s", down))
+                .singleElement()
+                .asString()
+                .contains("silent-after");
+    }
+
+    @Test
     void any_other_rule_must_fit_into_the_longest_fault_with_its_interval() {
         assertThat(warnings(10, 1, "silent-after<5s")).isEmpty();
-        assertThat(warnings(10, 15, "silent-after<5s"))
+        assertThat(warnings(10, 15, "silent-after<15s"))
                 .singleElement()
                 .asString()
                 .contains("the longest fault");

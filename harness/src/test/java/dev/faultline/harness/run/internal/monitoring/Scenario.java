@@ -11,6 +11,7 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertPoll;
+import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,12 +29,14 @@ final class Scenario {
     record Truth(String name, String instance, Span active, double fires) {}
 
     final List<Window> faults = new ArrayList<>();
+    final List<Burst> bursts = new ArrayList<>();
     final List<Truth> alerts = new ArrayList<>();
     Span unreachable = new Span(0, 0);
     Span unpolled = new Span(0, 0);
     Span ruleFails = new Span(0, 0);
     Span targetDown = new Span(0, 0);
     double pendingFor = 1;
+    double scrapeDelay = 1;
     double loadEnd = 60;
     double end = 70;
     boolean proved = true;
@@ -70,6 +73,11 @@ final class Scenario {
         return this;
     }
 
+    Scenario burst(double from, double to) {
+        bursts.add(new Burst("the burst", nanos(from), nanos(to)));
+        return this;
+    }
+
     Scenario down(double pending, double fires, double clears) {
         return alert("Down", "n1", pending, fires, clears);
     }
@@ -78,14 +86,16 @@ final class Scenario {
         List<PrometheusRecord.Rule> rules = List.of(
                 new PrometheusRecord.Rule("Down", true, "up == 0", nanos(pendingFor), nanos(1)),
                 new PrometheusRecord.Rule("Other", true, "vector(1)", 0, nanos(1)));
-        PrometheusRecord prometheus = new PrometheusRecord("", prometheusNode, rules, List.of(), List.of());
+        PrometheusRecord prometheus =
+                new PrometheusRecord("", prometheusNode, nanos(scrapeDelay), rules, List.of(), List.of());
         AlertTracker tracker = new AlertTracker(prometheus);
         for (int tick = -1; tick <= end * 5; tick++) {
             if (!unpolled.has(tick / 5.0)) {
                 tracker.add(poll(tick / 5.0));
             }
         }
-        return AlertAnalysis.of(prometheus, tracker, Topology.NONE, record(), nanos(loadEnd));
+        return AlertAnalysis.of(
+                prometheus, tracker, Topology.NONE, record(), new AlertAnalysis.Load(nanos(loadEnd), bursts));
     }
 
     private AlertPoll poll(double time) {
