@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Containers.class)
 class ExampleProjectIT {
     @Test
+    @Nightly
     void its_safe_suite_passes_and_its_unsafe_one_fails_with_all_that_explains_it() throws Exception {
         ExampleProject project = ExampleProject.verified("etcd-suite");
 

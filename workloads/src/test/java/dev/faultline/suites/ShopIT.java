@@ -3,6 +3,7 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import java.io.IOException;
@@ -87,7 +88,9 @@ class ShopIT {
         FaultFigures kill = Json.read(run.folder().metrics(), MetricsRecord.class)
                 .recovery()
                 .get(0);
-        assertThat(kill.outage() / 1e9).isGreaterThanOrEqualTo(5);
+        // The balancer is down for at least the hold, and at most from the kill until it has been started again.
+        FaultsRecord.Window window = run.faults().faults().get(0);
+        assertThat(kill.outage() / 1e9).isBetween(5.0, (window.healEnd() - window.injectStart()) / 1e9 + 1);
     }
 
     @ParameterizedTest

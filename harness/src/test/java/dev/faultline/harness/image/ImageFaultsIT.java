@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every fault of the catalogue, proved on an image that knows nothing of it. Of those that act on the nodes' network, where it makes no
- * difference what runs there, one shape of each kind; {@code -Dfaultline.shapes=all} tries them all, {@code =disk} those that begin so.
+ * Every kind of fault, proved on an image that knows nothing of it. By default the test injects one shape of each kind.
+ * {@code -Dfaultline.shapes=all} injects every shape, and {@code =disk} those whose names begin so.
  */
 @ExtendWith(Containerized.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,8 +43,6 @@ class ImageFaultsIT {
     private static final Duration TO_RECOVER = Duration.ofSeconds(40);
     /** Comes last: it may cost a node. */
     private static final String LIE = "lie";
-
-    private static final Set<String> OF_NETWORK = Set.of("partition", "slow", "loss", "connection");
 
     private static final Duration PACE = Duration.ofMillis(100);
 
@@ -99,9 +97,7 @@ class ImageFaultsIT {
         Set<String> kinds = new HashSet<>();
         return switch (shapes) {
             case "all" -> shape -> true;
-            case "" ->
-                shape -> kinds.add(shape.kind().name())
-                        || !OF_NETWORK.contains(shape.kind().name());
+            case "" -> shape -> kinds.add(shape.kind().name());
             default -> shape -> shape.name().startsWith(shapes);
         };
     }

@@ -24,7 +24,7 @@ class ChaosTest {
         }
     }
 
-    /** Those of what the log is used for break nothing in the log. */
+    /** The bugs that can damage the log. The default scale tries three tenths of them. */
     static Stream<Bug> mistakesOfRaft() {
         Set<Bug> others = EnumSet.of(
                 Bug.RETRY_APPLIED_TWICE,
@@ -39,7 +39,10 @@ class ChaosTest {
                 Bug.SESSION_FORGOTTEN);
         // These need overlapping or triggered faults. The self-test has a line for each.
         others.addAll(EnumSet.range(Bug.RESTART_BOOTSTRAPS_ALONE, Bug.NEW_LEADER_COMMITS_ALONE));
-        return Bug.of(Bug.Cluster.SINGLE_LEADER).filter(bug -> !others.contains(bug));
+        List<Bug> bugs = Bug.of(Bug.Cluster.SINGLE_LEADER)
+                .filter(bug -> !others.contains(bug))
+                .toList();
+        return bugs.stream().limit(Scale.of(3 * bugs.size()));
     }
 
     @ParameterizedTest

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the rate of each step. It doubles the rate until a step fails, and then bisects between the lowest rate that
- * fails and the highest below it that passes. One step can be bad luck, so both ends need the same result twice. If a
+ * fails and the highest below it that passes. One step can be bad luck, so both ends need the same result three times. If a
  * repetition overturns an end, the search goes on from the remaining results.
  */
 final class Search {
     private static final double RESOLUTION = 1.06;
-    private static final int STEPS_MAX = 40;
+    private static final int CONFIRMATIONS = 3;
+    private static final int STEPS_MAX = 60;
 
     /** If a rate so much above the result passed, the system changed during the search. */
     private static final double DRIFT = 1.25;
@@ -80,14 +81,14 @@ final class Search {
         return at(rate).stream().mapToInt(step -> step.passed() ? 1 : -1).sum();
     }
 
-    /** The latest step at this rate whose result is that of the majority and has occurred twice. */
+    /** The latest step at this rate whose result is that of the majority and has occurred often enough. */
     private Optional<Step> confirmed(double rate) {
         return at(rate).stream()
                 .filter(step -> step.passed() ? lead(rate) > 0 : lead(rate) < 0)
                 .filter(step -> at(rate).stream()
                                 .filter(other -> other.result() == step.result())
                                 .count()
-                        > 1)
+                        >= CONFIRMATIONS)
                 .reduce((earlier, later) -> later);
     }
 

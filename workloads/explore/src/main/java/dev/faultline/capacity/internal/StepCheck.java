@@ -36,6 +36,10 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     /** Requests that are this late arrive in bursts, which is another load than the one asked for. */
     private static final long LATE_NANOS = 50_000_000;
 
+    StepCheck withClients(int limit) {
+        return new StepCheck(objectives, reads, answers, limit, slowAfter);
+    }
+
     /** @param unloadedMillis the median latency at a low rate */
     Step of(List<Request> list, double rate, Duration length, CpuUse cpu, double unloadedMillis) {
         Requests requests = new Requests(list, answers);

@@ -16,11 +16,15 @@ final class Steps {
     private static final Duration REST = Duration.ofSeconds(1);
     private static final String STOPPED = "the search was interrupted";
 
+    /** Connections cost the system resources too, so the search begins with this many and adds more only on demand. */
+    private static final int FIRST_CLIENTS = 128;
+
     private final Session session;
     private final Clock clock;
     private final Settings settings;
-    private final StepCheck check;
+    private final int clientsMax;
     private final Duration recoveryTime;
+    private StepCheck check;
     private UnconnectedFirst operations;
     private double unloadedMillis = Double.POSITIVE_INFINITY;
     private long sent;
@@ -29,9 +33,10 @@ final class Steps {
         this.session = session;
         this.clock = session.clock();
         this.settings = settings;
-        this.check = check;
+        this.clientsMax = check.clients();
+        this.check = check.withClients(Math.min(FIRST_CLIENTS, clientsMax));
         this.recoveryTime = recoveryTime;
-        this.operations = new UnconnectedFirst(session.operations(), Threads.clients(check.clients()));
+        this.operations = new UnconnectedFirst(session.operations(), Threads.clients(this.check.clients()));
     }
 
     /** Offers the start rate without a verdict, so that clients connect and caches and compilers warm up. */
@@ -58,13 +63,27 @@ final class Steps {
             if (step == null) {
                 return search.abandoned(STOPPED);
             }
-            search.add(step);
-            progress.accept(step);
+            if (step.result() == Step.Result.INCONCLUSIVE && step.dropped() > 0 && check.clients() < clientsMax) {
+                addClients(); // The search then asks for the same rate again.
+            } else {
+                search.add(step);
+                progress.accept(step);
+            }
             if (!step.passed()) {
                 problem = rest(rate).map(why -> "after the step at " + Figures.number(rate) + "/s, " + why);
             }
         }
         return problem.map(search::abandoned).orElseGet(search::result);
+    }
+
+    private void addClients() {
+        Threads unconnected = operations.unconnected();
+        int clients = Math.min(2 * check.clients(), clientsMax);
+        for (int client = check.clients(); client < clients; client++) {
+            unconnected = unconnected.with(client);
+        }
+        operations = new UnconnectedFirst(operations.operations(), unconnected);
+        check = check.withClients(clients);
     }
 
     /** Empty if the run was stopped before the step was over. */

@@ -132,6 +132,17 @@ class StepsTest {
     }
 
     @Test
+    void clients_are_added_when_their_number_is_the_limit() throws InterruptedException {
+        clients = 400;
+        LongUnaryOperator server = rateLimit(150);
+
+        Capacity capacity = search(now -> server.applyAsLong(now) == REFUSED ? REFUSED : 950 * MILLI, "p99<1s");
+
+        assertThat(threadsBeforeSteps).allMatch(thread -> thread < 128);
+        assertThat(capacity.rate()).as(capacity.reason()).isBetween(141.0, 153.0);
+    }
+
+    @Test
     void a_workload_that_pauses_does_not_pass_rates_that_it_never_sent() throws InterruptedException {
         operations = operations.delay(Duration.ofMillis(25));
 

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         modelTransformer = CapacityCommand.OnlyItsOptions.class,
         sortOptions = false)
 public final class CapacityCommand implements Callable<Integer> {
-    private static final int CLIENTS = 128;
+    private static final int CLIENTS = 512;
     private static final int START_RATE = 50;
     private static final int MAX_RATE = 20_000;
 
