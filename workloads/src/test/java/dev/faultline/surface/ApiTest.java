@@ -23,6 +23,7 @@ class ApiTest {
             "harness.measure.Conditions",
             "harness.time.Shutdown",
             "node.protocol.WatchOperation",
+            "nodeimage.provision.LocalKubernetes",
             "replay.OneRoundOfFinalReads",
             "table.PublishedBug");
 

@@ -1,5 +1,6 @@
 package dev.faultline.docker;
 
+import dev.faultline.docker.internal.StepsProgress;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
@@ -11,9 +12,7 @@ import dev.faultline.nodeimage.provision.Abilities;
 import dev.faultline.nodeimage.provision.Doctor;
 import dev.faultline.nodeimage.provision.Finding;
 import dev.faultline.nodeimage.provision.Images;
-import dev.faultline.nodeimage.provision.Progress;
 import dev.faultline.nodeimage.provision.Provisioner;
-import dev.faultline.nodeimage.provision.Step;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +74,8 @@ public final class DockerSource implements ProviderSource {
                 new dev.faultline.harness.cluster.docker.Images(images.node(image), images.toxiproxy()),
                 clock,
                 new DockerProvider.Layers(
-                        node -> Provisioner.ofThisMachine().withTierPrograms(node, progress(steps)),
-                        () -> Provisioner.ofThisMachine().withPrometheus(images.node(), progress(steps))));
+                        node -> Provisioner.ofThisMachine().withTierPrograms(node, new StepsProgress(steps)),
+                        () -> Provisioner.ofThisMachine().withPrometheus(images.node(), new StepsProgress(steps))));
     }
 
     /**
@@ -85,20 +84,6 @@ public final class DockerSource implements ProviderSource {
      * @param systems whose images on top of the node image are needed as well
      */
     public static Images images(Collection<String> systems, Steps steps) {
-        return Provisioner.ofThisMachine().provision(progress(steps), systems);
-    }
-
-    private static Progress progress(Steps steps) {
-        return new Progress() {
-            @Override
-            public void done(Step step) {
-                steps.step(step.name(), step.cached() ? "cached: " + step.detail() : step.detail(), step.millis());
-            }
-
-            @Override
-            public void working(String name, String activity) {
-                steps.working(name, activity);
-            }
-        };
+        return Provisioner.ofThisMachine().provision(new StepsProgress(steps), systems);
     }
 }

@@ -24,6 +24,16 @@ final class Docker {
         return machine.run(command);
     }
 
+    /** Runs a command that may take minutes and must succeed, and returns its output. */
+    String require(String what, String... words) {
+        Command command = Command.of(words).within(Duration.ofMinutes(15));
+        Result result = run(command);
+        if (!result.ok()) {
+            throw ProvisioningException.of(what, command, result);
+        }
+        return result.text();
+    }
+
     /** Asks the engine, not the client, for its version. */
     Result version() {
         return run(Command.of("docker", "version", "--format", "{{.Server.Version}}")

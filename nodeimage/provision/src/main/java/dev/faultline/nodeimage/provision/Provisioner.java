@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,9 @@ public final class Provisioner {
 
     /** The node image as examples call it that put etcd on trial: unlike any other image, it is on every machine that has nodes. */
     static final String WITH_ETCD = "faultline/etcd";
+
+    private static final Pattern REPOSITORY =
+            Pattern.compile("(localhost|\\w[\\w-]*(\\.[\\w-]+)+|\\w[\\w.-]*:\\d+)(/[a-z0-9][a-z0-9._-]*)+");
 
     private final Machine machine;
     private final CacheFolder cache;
@@ -73,12 +78,45 @@ public final class Provisioner {
         return withLayer(SystemImage.PROMETHEUS, node, progress);
     }
 
-    private String withLayer(String layer, String node, Progress progress) {
+    /** Finds or builds the tools image, which Faultline runs inside a Kubernetes cluster. */
+    String kubernetesTools(Images images, Progress progress) {
+        return withLayer(
+                SystemImage.KUBERNETES_TOOLS, images.node(), progress, "--build-arg", "TOXIPROXY=" + images.toxiproxy());
+    }
+
+    /**
+     * Pushes the tools image with the Docker client's own login, and returns its name in the registry.
+     *
+     * @param repository such as {@code registry.example.com/team/faultline-tools}
+     */
+    public String pushKubernetesTools(String repository, Progress progress) {
+        // Docker would send a name without a host to Docker Hub, which would publish the image.
+        if (!REPOSITORY.matcher(repository).matches()) {
+            throw new IllegalArgumentException("--push-tools: must be a registry's host and a path without a tag, such as"
+                    + " registry.example.com/team/faultline-tools, not \"" + repository + "\"");
+        }
+        String image = kubernetesTools(provision(progress), progress);
+        String pushed = repository + image.substring(image.indexOf(':'));
+        return new Steps(machine, progress).provide("push", Optional::empty, work -> {
+            work.activity("pushing " + pushed);
+            Docker docker = new Docker(machine);
+            docker.name(image, pushed);
+            docker.require("pushing the tools image", "docker", "push", pushed);
+            return pushed;
+        });
+    }
+
+    /** The local Kubernetes cluster of this name, which need not exist. */
+    public LocalKubernetes kubernetes(String name) {
+        return new LocalKubernetes(name, machine, this, cache);
+    }
+
+    String withLayer(String layer, String node, Progress progress, String... arguments) {
         Steps steps = new Steps(machine, progress);
         return alone(
                 cache.ofSystem(layer),
                 progress,
-                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, layer, node));
+                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, layer, node, List.of(arguments)));
     }
 
     private String provideSystem(String system, String node, Steps steps, Progress progress) {

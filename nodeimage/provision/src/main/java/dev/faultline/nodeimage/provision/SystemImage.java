@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The image of nodes that run one system: a small layer on top of the node image, described by the resource folder
@@ -23,6 +25,13 @@ final class SystemImage {
     /** The layer with Prometheus, which is built in the same way. */
     static final String PROMETHEUS = "prometheus";
 
+    /** The layer that makes a node of the local Kubernetes cluster. */
+    static final String KUBERNETES = "kubernetes";
+
+    /** The layer with the programs that Faultline runs inside a Kubernetes cluster. */
+    static final String KUBERNETES_TOOLS = "kubernetes-tools";
+
+    private static final Set<String> LAYERS = Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS);
     private static final Pattern RELEASE = Pattern.compile("(.+)@(\\d+(?:\\.\\d+)+)");
 
     private final Machine machine;
@@ -42,7 +51,12 @@ final class SystemImage {
 
     /** Returns the image's name, which changes with its folder and with the node image below it. */
     String ensure(Steps steps, String system, String node) {
-        String image = nameOf(system, docker.idOf(node));
+        return ensure(steps, system, node, List.of());
+    }
+
+    /** @param arguments further arguments of {@code docker build}, which also change the name */
+    String ensure(Steps steps, String system, String node, List<String> arguments) {
+        String image = nameOf(system, docker.idOf(node) + String.join(" ", arguments));
         return steps.provide(
                 "node-" + system,
                 () -> Optional.of(image).filter(name -> docker.id(name).isPresent()),
@@ -58,7 +72,7 @@ final class SystemImage {
                         new GoPrograms(machine).build(system, folder);
                     }
                     new ListedPackages(machine, system).fetch(context.files().keySet(), folder);
-                    docker.build(image, folder, List.of("--build-arg", "BASE=" + node));
+                    docker.build(image, folder, Stream.concat(Stream.of("--build-arg", "BASE=" + node), arguments.stream()).toList());
                     return image;
                 });
     }
@@ -92,8 +106,7 @@ final class SystemImage {
     private static BuildContext context(String system) {
         Matcher release = RELEASE.matcher(system);
         if (!release.matches()) {
-            boolean isLayer = system.equals(TIERS) || system.equals(PROMETHEUS);
-            return new BuildContext(Resources.filesBelow(isLayer ? system : "systems/" + system));
+            return new BuildContext(Resources.filesBelow(LAYERS.contains(system) ? system : "systems/" + system));
         }
         SortedMap<String, byte[]> files = Resources.filesBelow("releases/" + release.group(1));
         files.replaceAll((name, bytes) ->

@@ -46,6 +46,9 @@ public final class ProvisionCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Also builds the images of all systems, in their default versions.")
     boolean all;
 
+    @Mixin
+    KubernetesSetup kubernetes = new KubernetesSetup();
+
     @Override
     public Integer call() {
         classPath.load(); // report a bad class path before building any image
@@ -64,7 +67,12 @@ public final class ProvisionCommand implements Callable<Integer> {
             SystemUnderTest system = classPath.system(name);
             system.image(Options.resolve(system.options(), options)).ifPresent(images::add);
         }
-        DockerSource.images(images, new Console(System.out));
+        Console console = new Console(System.out);
+        kubernetes.validate();
+        if (!kubernetes.requested() || !images.isEmpty()) {
+            DockerSource.images(images, console);
+        }
+        kubernetes.apply(console);
         return ExitCode.VALID;
     }
 }

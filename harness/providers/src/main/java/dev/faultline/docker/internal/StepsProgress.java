@@ -1,0 +1,18 @@
+package dev.faultline.docker.internal;
+
+import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.nodeimage.provision.Progress;
+import dev.faultline.nodeimage.provision.Step;
+
+/** Reports the progress of provisioning as a provider's steps. */
+public record StepsProgress(ProviderSource.Steps steps) implements Progress {
+    @Override
+    public void done(Step step) {
+        steps.step(step.name(), step.cached() ? "cached: " + step.detail() : step.detail(), step.millis());
+    }
+
+    @Override
+    public void working(String name, String activity) {
+        steps.working(name, activity);
+    }
+}
