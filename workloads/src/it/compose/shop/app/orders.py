@@ -4,6 +4,7 @@ import json
 import os
 import signal
 import sys
+import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -26,6 +27,8 @@ mongo = pymongo.MongoClient(
 db = mongo.shop
 PAYMENT_MILLIS = float(os.environ.get("PAYMENT_MILLIS", "0"))
 payments = Payments(PAYMENT_MILLIS / 1000, os.environ.get("RETRIES", "budget")) if PAYMENT_MILLIS else None
+DRAIN_SECONDS = float(os.environ.get("DRAIN_SECONDS", "0"))
+draining = threading.Event()
 
 
 def order(number: int) -> Reply:
@@ -99,6 +102,8 @@ class Handler(BaseHTTPRequestHandler):
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(data)))
+        if draining.is_set():
+            self.send_header("Connection", "close")
         self.end_headers()
         self.wfile.write(data)
 
@@ -108,6 +113,12 @@ class Handler(BaseHTTPRequestHandler):
         """Leaves requests out of the log."""
 
 
-signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
+def shut_down(*_: object) -> None:
+    """Serves for DRAIN_SECONDS more, and meanwhile closes each connection after its next reply."""
+    draining.set()
+    threading.Timer(DRAIN_SECONDS, os._exit, [0]).start()
+
+
+signal.signal(signal.SIGTERM, shut_down)
 ThreadingHTTPServer.request_queue_size = 128
 ThreadingHTTPServer(("", 8080), Handler).serve_forever()

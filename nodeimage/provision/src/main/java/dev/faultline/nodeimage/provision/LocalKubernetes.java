@@ -83,7 +83,8 @@ public final class LocalKubernetes {
      */
     public void start(OptionalInt wanted, Progress progress) {
         if (wanted.orElse(1) < 1 || wanted.orElse(1) > NODES_MAX) {
-            throw new IllegalArgumentException("--nodes: must be from 1 to " + NODES_MAX + ", not " + wanted.getAsInt());
+            throw new IllegalArgumentException(
+                    "--nodes: must be from 1 to " + NODES_MAX + ", not " + wanted.getAsInt());
         }
         Images images = provisioner.provision(progress);
         String image = provisioner.withLayer(SystemImage.KUBERNETES, images.node(), progress);
@@ -112,17 +113,19 @@ public final class LocalKubernetes {
         List<String> versions = images.stream()
                 .map(image -> image + "="
                         + docker.id(image)
-                                .orElseThrow(() -> new IllegalArgumentException("--load: Docker has no image \"" + image
-                                        + "\"; build or pull it first")))
+                                .orElseThrow(() -> new IllegalArgumentException(
+                                        "--load: Docker has no image \"" + image + "\"; build or pull it first")))
                 .toList();
         String detail = String.join(", ", images);
         locked(progress, () -> {
             List<Node> nodes = nodes();
             if (nodes.isEmpty()) {
-                throw new ProvisioningException("the cluster " + name + " does not exist: run faultline provision --kubernetes");
+                throw new ProvisioningException(
+                        "the cluster " + name + " does not exist: run faultline provision --kubernetes");
             }
             Supplier<Optional<String>> loaded = () -> Optional.of(detail)
-                    .filter(all -> nodes.stream().allMatch(node -> missing(node, versions).isEmpty()));
+                    .filter(all -> nodes.stream()
+                            .allMatch(node -> missing(node, versions).isEmpty()));
             return new Steps(machine, progress).provide("load", loaded, work -> {
                 work.activity("loading images into the nodes");
                 nodes.forEach(node -> copy(missing(node, versions), node));
@@ -186,7 +189,8 @@ public final class LocalKubernetes {
     private String createNetwork(String label) {
         String routes = machine.read(Path.of("/proc/net/route")).orElse("");
         String refusal = "this machine has routes to all of them";
-        for (int second : IntStream.range(220, 230).filter(n -> !isRouted(n, routes)).toArray()) {
+        for (int second :
+                IntStream.range(220, 230).filter(n -> !isRouted(n, routes)).toArray()) {
             Result result = docker.run(Command.of(
                     "docker", "network", "create", "--internal", label, "--subnet=10." + second + ".0.0/16", name));
             if (result.ok()) {
@@ -218,8 +222,10 @@ public final class LocalKubernetes {
     private String awaitReady(List<Node> nodes) {
         long deadline = machine.nanos() + START_TIMEOUT.toNanos();
         for (Node node : nodes) {
-            while (!docker.run(Command.of("docker", "exec", node.name(), "test", "-e", "/run/ready")).ok()) {
-                Optional<Node> exited = nodes().stream().filter(any -> !any.started()).findFirst();
+            while (!docker.run(Command.of("docker", "exec", node.name(), "test", "-e", "/run/ready"))
+                    .ok()) {
+                Optional<Node> exited =
+                        nodes().stream().filter(any -> !any.started()).findFirst();
                 if (exited.isPresent() || machine.nanos() - deadline > 0) {
                     String failed = exited.orElse(node).name();
                     throw new ProvisioningException(
@@ -227,7 +233,8 @@ public final class LocalKubernetes {
                                     + (exited.isPresent()
                                             ? " exited"
                                             : " is not ready after " + START_TIMEOUT.toSeconds() + " s"),
-                            docker.run(Command.of("docker", "logs", "--tail=12", failed)).lastLines(12));
+                            docker.run(Command.of("docker", "logs", "--tail=12", failed))
+                                    .lastLines(12));
                 }
                 machine.pause(Duration.ofMillis(500));
             }
@@ -235,7 +242,8 @@ public final class LocalKubernetes {
         copyOut("/shared/keys/kubeconfig", kubeconfig());
         Stream.of("kubectl", "helm")
                 .filter(program -> !machine.exists(programs().resolve(program)))
-                .forEach(program -> copyOut("/usr/local/bin/" + program, programs().resolve(program)));
+                .forEach(program ->
+                        copyOut("/usr/local/bin/" + program, programs().resolve(program)));
         return name + " with " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes");
     }
 
@@ -292,6 +300,7 @@ public final class LocalKubernetes {
     }
 
     private <T> T locked(Progress progress, Supplier<T> work) {
-        return folder.locked(() -> progress.working("lock", "waiting for another process to finish provisioning"), work);
+        return folder.locked(
+                () -> progress.working("lock", "waiting for another process to finish provisioning"), work);
     }
 }

@@ -81,7 +81,11 @@ public final class Provisioner {
     /** Finds or builds the tools image, which Faultline runs inside a Kubernetes cluster. */
     String kubernetesTools(Images images, Progress progress) {
         return withLayer(
-                SystemImage.KUBERNETES_TOOLS, images.node(), progress, "--build-arg", "TOXIPROXY=" + images.toxiproxy());
+                SystemImage.KUBERNETES_TOOLS,
+                images.node(),
+                progress,
+                "--build-arg",
+                "TOXIPROXY=" + images.toxiproxy());
     }
 
     /**
@@ -92,8 +96,9 @@ public final class Provisioner {
     public String pushKubernetesTools(String repository, Progress progress) {
         // Docker would send a name without a host to Docker Hub, which would publish the image.
         if (!REPOSITORY.matcher(repository).matches()) {
-            throw new IllegalArgumentException("--push-tools: must be a registry's host and a path without a tag, such as"
-                    + " registry.example.com/team/faultline-tools, not \"" + repository + "\"");
+            throw new IllegalArgumentException(
+                    "--push-tools: must be a registry's host and a path without a tag, such as"
+                            + " registry.example.com/team/faultline-tools, not \"" + repository + "\"");
         }
         String image = kubernetesTools(provision(progress), progress);
         String pushed = repository + image.substring(image.indexOf(':'));
@@ -116,7 +121,8 @@ public final class Provisioner {
         return alone(
                 cache.ofSystem(layer),
                 progress,
-                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, layer, node, List.of(arguments)));
+                scratch -> new SystemImage(machine, new Docker(machine), scratch)
+                        .ensure(steps, layer, node, List.of(arguments)));
     }
 
     private String provideSystem(String system, String node, Steps steps, Progress progress) {

@@ -72,7 +72,11 @@ final class SystemImage {
                         new GoPrograms(machine).build(system, folder);
                     }
                     new ListedPackages(machine, system).fetch(context.files().keySet(), folder);
-                    docker.build(image, folder, Stream.concat(Stream.of("--build-arg", "BASE=" + node), arguments.stream()).toList());
+                    docker.build(
+                            image,
+                            folder,
+                            Stream.concat(Stream.of("--build-arg", "BASE=" + node), arguments.stream())
+                                    .toList());
                     return image;
                 });
     }

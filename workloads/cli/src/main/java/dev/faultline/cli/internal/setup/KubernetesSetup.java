@@ -15,7 +15,10 @@ final class KubernetesSetup {
     @Option(names = "--kubernetes", description = "Starts a local Kubernetes cluster, unless it already runs.")
     boolean cluster;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes of a new cluster, from 1 to 9. Default: 1.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "The number of nodes of a new cluster, from 1 to 9. Default: 1.")
     @Nullable
     Integer nodes;
 
@@ -59,7 +62,8 @@ final class KubernetesSetup {
         }
         LocalKubernetes local = provisioner.kubernetes(LocalKubernetes.DEFAULT_NAME);
         if (remove) {
-            console.line(local.remove() ? "Removed the cluster " + local.context() + "." : "There is no local cluster.");
+            console.line(
+                    local.remove() ? "Removed the cluster " + local.context() + "." : "There is no local cluster.");
         } else if (cluster) {
             local.start(nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes), progress);
             if (!load.isEmpty()) {

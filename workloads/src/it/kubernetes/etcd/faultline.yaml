@@ -1,0 +1,4 @@
+client: etcd://{host}:{port}
+port: 2379
+peer-ports: [2380]
+leader: {url: "http://{host}:2379/metrics", holds: etcd_server_is_leader 1}
