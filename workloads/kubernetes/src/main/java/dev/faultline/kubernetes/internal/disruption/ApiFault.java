@@ -1,0 +1,51 @@
+package dev.faultline.kubernetes.internal.disruption;
+
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.kubernetes.internal.safety.Guarded;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * One fault of an {@link ApiKind}. It overlaps no other fault.
+ *
+ * @param nodes all nodes of the system
+ */
+record ApiFault(ApiKind of, String shape, SortedSet<String> targets, List<String> nodes) implements Fault {
+    ApiFault {
+        targets = Fault.frozen(targets);
+        nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String kind() {
+        return of.name();
+    }
+
+    @Override
+    public String summary() {
+        return of.summary(this);
+    }
+
+    @Override
+    public Set<String> stopped() {
+        return of.stopped(this);
+    }
+
+    @Override
+    public Set<String> restarted() {
+        return of.restarted(this);
+    }
+
+    @Override
+    public Injection inject(Field field) {
+        ((Guarded) field.cluster()).watchdog().requireWatching();
+        return of.inject(field, this);
+    }
+
+    String targetWords() {
+        return String.join(" ", targets);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.faultline.kubernetes.internal.disruption;
+
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
+
+/** Evicts pods, which a disruption budget may refuse. */
+public record PodEvict() implements ApiKind {
+    @Override
+    public String name() {
+        return ApiFaults.EVICT;
+    }
+
+    @Override
+    public String about() {
+        return "Kubernetes: pods are evicted, as far as their disruption budget allows";
+    }
+
+    @Override
+    public String noun() {
+        return "eviction";
+    }
+
+    @Override
+    public String summary(ApiFault fault) {
+        return "evict the pod of " + fault.targetWords();
+    }
+
+    @Override
+    public Injection inject(Field field, ApiFault fault) {
+        Eviction eviction =
+                new Eviction(field, "the answer to each eviction, and the uid of each pod before and after");
+        eviction.follow(eviction.evict(fault.targets()));
+        return eviction;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.faultline.kubernetes.internal.disruption;
+
+import dev.faultline.harness.fault.Field;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A change to the pod template of the nodes' controllers, which then replace the pods by their own strategy. The rollout is complete
+ * when the injection returns, and nothing takes it back: that would be a second rollout.
+ */
+abstract class Rollout extends ApiInjection {
+    final Set<String> nodes;
+
+    Rollout(Field field, Set<String> nodes, String method) {
+        super(field, method);
+        this.nodes = nodes;
+    }
+
+    /** Adds the finding of whether the node's new pod was made from the changed template. */
+    abstract void proveChanged(String node, Pod successor);
+
+    final List<Workload> workloads() {
+        return nodes.stream()
+                .map(node -> new Workload(cluster.client(), cluster.controller(node)))
+                .distinct()
+                .toList();
+    }
+
+    /** Merges these fields into the template, and waits until every node has a new pod that is ready. */
+    final Rollout roll(Map<String, Object> template) {
+        workloads().forEach(workload -> workload.change(Map.of("template", template)));
+        follow(nodes);
+        awaitReady(nodes);
+        return this;
+    }
+
+    @Override
+    public final void heal() {
+        awaitReady(nodes);
+    }
+
+    @Override
+    final void conclude() {
+        for (String node : nodes) {
+            proveReplaced(node);
+            successor(node).ifPresent(pod -> proveChanged(node, pod));
+        }
+    }
+}

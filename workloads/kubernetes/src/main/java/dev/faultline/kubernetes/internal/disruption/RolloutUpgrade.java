@@ -1,0 +1,107 @@
+package dev.faultline.kubernetes.internal.disruption;
+
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.option.Words;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Moves a workload to the next image that the options list, as {@code kubectl set image} does. */
+public record RolloutUpgrade() implements ApiKind {
+    @Override
+    public String name() {
+        return ApiFaults.UPGRADE;
+    }
+
+    @Override
+    public String about() {
+        return "Kubernetes: a StatefulSet or Deployment rolls out another image";
+    }
+
+    @Override
+    public String noun() {
+        return "rolling upgrade";
+    }
+
+    @Override
+    public Optional<String> listedBy() {
+        return Optional.of(ApiFaults.IMAGES.name());
+    }
+
+    @Override
+    public SortedSet<String> targets(SortedSet<String> aimed, List<String> siblings) {
+        return new TreeSet<>(siblings);
+    }
+
+    /** A rollout is maintenance, so the system is expected to serve throughout. */
+    @Override
+    public Set<String> stopped(ApiFault fault) {
+        return Set.of();
+    }
+
+    @Override
+    public String summary(ApiFault fault) {
+        return "roll out the next image to " + fault.targetWords();
+    }
+
+    @Override
+    public Injection inject(Field field, ApiFault fault) {
+        return new Upgrade(field, fault.targets()).start();
+    }
+
+    private static final class Upgrade extends Rollout {
+        private final String container;
+
+        Upgrade(Field field, Set<String> nodes) {
+            super(field, nodes, "the uid of each pod and the digest of its image, before and after");
+            this.container = cluster.controller(nodes.iterator().next()).container();
+        }
+
+        Injection start() {
+            if (workloads().size() > 1) {
+                throw new IllegalStateException(
+                        "one image fits one workload; aim the fault at one, as in " + ApiFaults.UPGRADE + "@"
+                                + workloads().get(0).controller().name());
+            }
+            List<String> images = Words.list(field.options().get(ApiFaults.IMAGES.name()));
+            String present = workloads().get(0).template().getSpec().getContainers().stream()
+                    .filter(each -> each.getName().equals(container))
+                    .map(Container::getImage)
+                    .findFirst()
+                    .orElseThrow();
+            int next = images.indexOf(present) + 1;
+            if (next == images.size()) {
+                throw new IllegalStateException(
+                        "--option " + ApiFaults.IMAGES.name() + " lists no image after " + present);
+            }
+            measured("image", images.get(next));
+            return roll(Map.of(
+                    "spec", Map.of("containers", List.of(Map.of("name", container, "image", images.get(next))))));
+        }
+
+        /** Another name for the same image would upgrade nothing. */
+        @Override
+        void proveChanged(String node, Pod successor) {
+            String digest = digest(successor);
+            boolean changed = !digest.isEmpty() && !digest.equals(digest(before(node)));
+            found(changed, "it runs " + (changed ? "the image " : "the SAME image ") + digest);
+        }
+
+        private String digest(Pod pod) {
+            return pod.getStatus().getContainerStatuses().stream()
+                    .filter(status -> status.getName().equals(container))
+                    .map(ContainerStatus::getImageID)
+                    .map(id -> id.replaceFirst(".*(sha256:.{12}).*", "$1"))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+}

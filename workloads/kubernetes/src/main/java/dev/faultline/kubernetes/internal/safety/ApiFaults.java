@@ -1,0 +1,28 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.option.Option;
+import java.util.List;
+
+/** The names of the fault kinds that need only the Kubernetes API. */
+public final class ApiFaults {
+    public static final String DELETE = "pod-delete";
+    public static final String EVICT = "pod-evict";
+    public static final String SCALE = "pod-scale";
+    public static final String RESTART = "rollout-restart";
+    public static final String UPGRADE = "rollout-upgrade";
+    public static final String DRAIN = "node-drain";
+
+    public static final List<String> ALL = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE, DRAIN);
+
+    /** The system's option that {@link #UPGRADE} reads. */
+    public static final Option IMAGES = Option.text(
+            "rollout-to",
+            "the images to roll out, one for each fault of kind " + UPGRADE + ", in order",
+            "NAME:TAG,...");
+
+    /** The kinds that act inside a pod, through a container of Faultline's tools. */
+    static final List<String> OTHERS = Faults.names(Faults.WITH_COMBINED);
+
+    private ApiFaults() {}
+}

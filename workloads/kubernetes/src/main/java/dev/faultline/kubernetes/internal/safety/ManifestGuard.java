@@ -1,0 +1,106 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import dev.faultline.harness.option.Words;
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Rejects manifests that reach beyond the run's own namespace, unless the user allows that. */
+public final class ManifestGuard {
+    public static final String CLUSTER_WIDE = "cluster-wide";
+    public static final String OTHER_NAMESPACES = "other-namespaces";
+
+    private static final String OPTION = "--allow";
+    private static final List<String> WORDS = List.of(CLUSTER_WIDE, OTHER_NAMESPACES);
+    private static final int NAMED_MAX = 5;
+
+    private final List<String> allowed;
+    private final Predicate<HasMetadata> customIsNamespaced;
+
+    /**
+     * @param allowed the words of {@code --allow}
+     * @param customIsNamespaced whether an object whose kind the client has no class for belongs to a namespace
+     */
+    ManifestGuard(List<String> allowed, Predicate<HasMetadata> customIsNamespaced) {
+        for (String word : allowed) {
+            if (!WORDS.contains(word)) {
+                throw Words.unknown(OPTION, "permission", word, WORDS);
+            }
+        }
+        this.allowed = List.copyOf(allowed);
+        this.customIsNamespaced = customIsNamespaced;
+    }
+
+    /** A guard that asks the cluster about custom kinds. A kind that the cluster does not know counts as cluster-wide. */
+    public static ManifestGuard of(KubernetesClient client, List<String> allowed) {
+        return new ManifestGuard(allowed, object -> {
+            APIResourceList served = client.getApiResources(object.getApiVersion());
+            return served != null
+                    && served.getResources().stream()
+                            .filter(resource -> !resource.getName().contains("/"))
+                            .anyMatch(resource ->
+                                    resource.getKind().equals(object.getKind()) && resource.getNamespaced());
+        });
+    }
+
+    /**
+     * Checks the objects that are about to be created.
+     *
+     * @param namespace the run's namespace
+     * @throws IllegalArgumentException in one line that names the objects
+     */
+    public void check(List<? extends HasMetadata> objects, String namespace) {
+        reject(
+                CLUSTER_WIDE,
+                "cluster-wide objects",
+                objects.stream()
+                        .filter(object -> !isNamespaced(object))
+                        .map(ManifestGuard::title)
+                        .toList());
+        reject(
+                OTHER_NAMESPACES,
+                "objects of other namespaces",
+                objects.stream()
+                        .filter(object -> isNamespaced(object) && isOutside(object, namespace))
+                        .map(object ->
+                                title(object) + " in " + object.getMetadata().getNamespace())
+                        .toList());
+    }
+
+    /** Whether the object is not removed together with this namespace. */
+    public boolean outlives(HasMetadata object, String namespace) {
+        return !isNamespaced(object) || isOutside(object, namespace);
+    }
+
+    private boolean isNamespaced(HasMetadata object) {
+        return object instanceof GenericKubernetesResource
+                ? customIsNamespaced.test(object)
+                : object instanceof Namespaced;
+    }
+
+    private static boolean isOutside(HasMetadata object, String namespace) {
+        String own = object.getMetadata() == null ? null : object.getMetadata().getNamespace();
+        return own != null && !own.isEmpty() && !own.equals(namespace);
+    }
+
+    private void reject(String word, String what, List<String> found) {
+        if (found.isEmpty() || allowed.contains(word)) {
+            return;
+        }
+        int more = found.size() - NAMED_MAX;
+        throw new IllegalArgumentException("--system: the manifests have " + what + " ("
+                + String.join(", ", found.subList(0, Math.min(NAMED_MAX, found.size())))
+                + (more > 0 ? " and " + more + " more" : "") + "); remove them, or pass " + OPTION + " " + word);
+    }
+
+    private static String title(HasMetadata object) {
+        return object.getKind()
+                + (object.getMetadata() == null
+                        ? ""
+                        : " " + object.getMetadata().getName());
+    }
+}

@@ -1,0 +1,154 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.time.Clock;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What a cluster allows Faultline to do, found out before anything starts.
+ *
+ * @param obstacles what prevents every run, one sentence each with its remedy
+ * @param lacking the reason and remedy for each kind of fault that cannot be had
+ * @param allowsTools whether Faultline may add its container of tools to the pods
+ */
+public record Preflight(List<String> obstacles, Map<String, String> lacking, boolean allowsTools) {
+    /** The label by which the owner of a namespace lets Faultline attach to its workloads. */
+    public static final String OPT_IN = "faultline.dev/allow-faults";
+
+    private static final String GRANT = "; grant the role that ./faultline doctor --context prints";
+
+    public Preflight {
+        obstacles = List.copyOf(obstacles);
+        lacking = Map.copyOf(lacking);
+    }
+
+    /** Examines a namespace with running workloads. It changes nothing. */
+    public static Preflight toAttach(
+            KubernetesClient client, String namespace, List<? extends HasMetadata> workloads, String toolsImage) {
+        Examination found = new Examination(client, namespace, workloads);
+        if (found.obstacles.isEmpty()) {
+            optIn(client, namespace)
+                    .ifPresentOrElse(
+                            found.obstacles::add, () -> found.admit(Admission.in(client, namespace, toolsImage)));
+        }
+        return found.result();
+    }
+
+    /**
+     * Examines a cluster into which manifests are to be deployed.
+     *
+     * @param thorough whether to create an empty namespace for a moment, which is the only way to learn its Pod Security level
+     */
+    public static Preflight toDeploy(
+            KubernetesClient client,
+            List<? extends HasMetadata> manifests,
+            String toolsImage,
+            boolean thorough,
+            Clock clock) {
+        Examination found = new Examination(client, "", manifests);
+        if (found.obstacles.isEmpty() && thorough) {
+            found.admit(Admission.inNewNamespace(client, toolsImage, clock));
+        }
+        return found.result();
+    }
+
+    /** The manifest of the Role for attaching in a namespace, or of the ClusterRole for deploying. */
+    public static String role(Optional<String> namespace) {
+        return Permission.role(namespace.orElse(""));
+    }
+
+    /** Throws a {@link ProviderException} with the first obstacle, if there is one. */
+    public Preflight require() {
+        if (!obstacles.isEmpty()) {
+            throw new ProviderException(obstacles.get(0), null);
+        }
+        return this;
+    }
+
+    private static Optional<String> optIn(KubernetesClient client, String name) {
+        Namespace namespace = client.namespaces().withName(name).get();
+        if (namespace == null) {
+            return Optional.of("--namespace: the cluster has no namespace " + name);
+        }
+        return "true".equals(namespace.getMetadata().getLabels().get(OPT_IN))
+                ? Optional.empty()
+                : Optional.of("--namespace: " + name + " has not opted in, and a test writes data and injects faults;"
+                        + " its owner allows that with: kubectl label namespace " + name + " " + OPT_IN + "=true");
+    }
+
+    /** Collects the findings. It begins with the restrictions and RBAC. */
+    private static final class Examination {
+        private final List<String> obstacles = new ArrayList<>();
+        private final Map<String, String> lacking;
+        private boolean allowsTools;
+
+        Examination(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
+            lacking = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
+            allowsTools = workloads.stream().noneMatch(Restrictions::reachesNode);
+            List<Permission> needed = Permission.needed(!namespace.isEmpty());
+            List<List<String>> denied = ask(client, needed, namespace);
+            String where = namespace.isEmpty() ? " in all namespaces" : " in " + namespace;
+            List<String> always = new ArrayList<>();
+            for (int i = 0; i < needed.size(); i++) {
+                List<String> faults = needed.get(i).faults();
+                if (faults.isEmpty()) {
+                    always.addAll(denied.get(i));
+                } else if (!denied.get(i).isEmpty()) {
+                    refuse(faults, "your user may not " + String.join(", ", denied.get(i)) + where + GRANT);
+                }
+            }
+            if (!always.isEmpty()) {
+                obstacles.add("--context: your user may not "
+                        + String.join(", ", always.subList(0, Math.min(3, always.size())))
+                        + (always.size() > 3 ? " and " + (always.size() - 3) + " more" : "") + where + GRANT);
+            }
+        }
+
+        private static List<List<String>> ask(KubernetesClient client, List<Permission> needed, String namespace) {
+            try {
+                client.getKubernetesVersion();
+                return AllAtOnce.map(needed, permission -> permission.denied(client, namespace));
+            } catch (KubernetesClientException e) {
+                Throwable cause = e;
+                while (cause.getCause() != null) {
+                    cause = cause.getCause();
+                }
+                throw new ProviderException(
+                        "--context: cannot use the API server at " + client.getMasterUrl() + ": "
+                                + Excerpts.line(e.getCode() == 401 ? "it rejects the credentials" : cause.toString()),
+                        e);
+            }
+        }
+
+        void admit(Admission admission) {
+            admission
+                    .ofPlainPods()
+                    .ifPresent(why -> obstacles.add("--context: the cluster refuses the watchdog's pod: " + why));
+            admission
+                    .ofTools()
+                    .ifPresent(why -> refuse(
+                            ApiFaults.OTHERS,
+                            "it needs a container with NET_ADMIN and SYS_PTRACE, which the namespace forbids (" + why
+                                    + "); use a namespace with the level privileged"));
+        }
+
+        private void refuse(List<String> faults, String reason) {
+            faults.forEach(kind -> lacking.putIfAbsent(kind, reason));
+            allowsTools &= !faults.equals(ApiFaults.OTHERS);
+        }
+
+        Preflight result() {
+            return new Preflight(obstacles, lacking, allowsTools);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleRef;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The objects that make up a watchdog. Its service account may patch only the ledger and the objects that a fault has changed. */
+record WatchdogObjects(ConfigMap ledger) {
+    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final long NOBODY = 65_534;
+
+    /** It differs for each run, so that a run need not wait for the removal of its predecessor's objects. */
+    String name() {
+        return Ledger.NAME + "-" + ledger.getMetadata().getUid().substring(0, 8);
+    }
+
+    List<HasMetadata> account() {
+        PolicyRule rule = new PolicyRuleBuilder(patching("", "configmaps", Ledger.NAME))
+                .addToVerbs("get")
+                .build();
+        List<HasMetadata> role = role(name(), rule);
+        return List.of(new ServiceAccountBuilder().withMetadata(owned(name())).build(), role.get(0), role.get(1));
+    }
+
+    /** The Role and its binding that let the watchdog send an undo record. */
+    List<HasMetadata> grant(Undo undo, int number) {
+        return role(name() + "-" + number, patching(undo.group(), undo.resource(), undo.name()));
+    }
+
+    /** As {@link #grant}, for a node. Only a cluster-wide object can own these, so the namespace does. */
+    List<HasMetadata> grantClusterWide(Undo undo, int number, HasMetadata namespace) {
+        ObjectMeta meta = new ObjectMetaBuilder()
+                .withName(name() + "-" + number)
+                .withOwnerReferences(reference(namespace))
+                .build();
+        return List.of(
+                new ClusterRoleBuilder()
+                        .withMetadata(meta)
+                        .withRules(patching(undo.group(), undo.resource(), undo.name()))
+                        .build(),
+                new ClusterRoleBindingBuilder()
+                        .withMetadata(meta)
+                        .withRoleRef(new RoleRef(RBAC, "ClusterRole", meta.getName()))
+                        .withSubjects(subject())
+                        .build());
+    }
+
+    /** A Job, so that the watchdog comes back after an eviction. */
+    Job job(String image, String ledgerPath) {
+        return new JobBuilder()
+                .withMetadata(owned(name()))
+                .withNewSpec()
+                .withBackoffLimit(1000)
+                .withNewTemplate()
+                .withNewSpec()
+                .withServiceAccountName(name())
+                .withRestartPolicy("OnFailure")
+                .withTerminationGracePeriodSeconds(1L)
+                .withContainers(new ContainerBuilder(unprivileged(image))
+                        .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + Watchdog.SILENCE.toSeconds())
+                        .build())
+                .endSpec()
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    static OwnerReference reference(HasMetadata owner) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(owner.getApiVersion())
+                .withKind(owner.getKind())
+                .withName(owner.getMetadata().getName())
+                .withUid(owner.getMetadata().getUid())
+                .build();
+    }
+
+    /** It meets the Pod Security level {@code restricted}, and states its resources for namespaces with a quota. */
+    static Container unprivileged(String image) {
+        return new ContainerBuilder()
+                .withName("watchdog")
+                .withImage(image)
+                .withImagePullPolicy("IfNotPresent")
+                .withNewResources()
+                .withRequests(Map.of("cpu", new Quantity("20m"), "memory", new Quantity("16Mi")))
+                .withLimits(Map.of("cpu", new Quantity("500m"), "memory", new Quantity("64Mi")))
+                .endResources()
+                .withNewSecurityContext()
+                .withRunAsNonRoot(true)
+                .withRunAsUser(NOBODY)
+                .withAllowPrivilegeEscalation(false)
+                .withNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities()
+                .withNewSeccompProfile()
+                .withType("RuntimeDefault")
+                .endSeccompProfile()
+                .endSecurityContext()
+                .build();
+    }
+
+    private List<HasMetadata> role(String name, PolicyRule rule) {
+        return List.of(
+                new RoleBuilder().withMetadata(owned(name)).withRules(rule).build(),
+                new RoleBindingBuilder()
+                        .withMetadata(owned(name))
+                        .withRoleRef(new RoleRef(RBAC, "Role", name))
+                        .withSubjects(subject())
+                        .build());
+    }
+
+    private static PolicyRule patching(String group, String resource, String name) {
+        return new PolicyRuleBuilder()
+                .withApiGroups(group)
+                .withResources(resource)
+                .withResourceNames(name)
+                .withVerbs("patch")
+                .build();
+    }
+
+    private Subject subject() {
+        return new Subject("", "ServiceAccount", name(), ledger.getMetadata().getNamespace());
+    }
+
+    private ObjectMeta owned(String name) {
+        return new ObjectMetaBuilder()
+                .withName(name)
+                .withNamespace(ledger.getMetadata().getNamespace())
+                .withOwnerReferences(reference(ledger))
+                .build();
+    }
+
+    private static String script() {
+        try (InputStream in = Objects.requireNonNull(WatchdogObjects.class.getResourceAsStream("watchdog.sh"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The guards that need no cluster. */
+class GuardsTest {
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final String SERVICE = "apiVersion: v1\nkind: Service\nmetadata: {name: web%s}";
+    private static final String ROLE =
+            "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: reader, namespace: run}";
+
+    private static List<HasMetadata> objects(String... texts) {
+        return Stream.of(texts).map(YAML::<HasMetadata>unmarshal).toList();
+    }
+
+    private static List<HasMetadata> workload(String kind, String metadata, String spec, String pod) {
+        return objects("apiVersion: apps/v1\nkind: %s\nmetadata: {name: db, %s}\nspec: {template: {spec: {%s}}, %s}"
+                .formatted(kind, metadata, pod, spec));
+    }
+
+    private static ManifestGuard allowing(String... words) {
+        return new ManifestGuard(List.of(words), custom -> custom.getKind().equals("Backup"));
+    }
+
+    @Test
+    void objectsOfTheRunsNamespacePass() {
+        allowing()
+                .check(
+                        objects(
+                                SERVICE.formatted(""),
+                                SERVICE.formatted(", namespace: run"),
+                                "apiVersion: acme.test/v1\nkind: Backup\nmetadata: {name: daily}"),
+                        "run");
+    }
+
+    @Test
+    void clusterWideObjectsNeedTheirOwnPermission() {
+        List<HasMetadata> objects = objects(ROLE, "apiVersion: acme.test/v1\nkind: Policy\nmetadata: {name: all}");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> allowing("other-namespaces").check(objects, "run"))
+                .withMessageContaining("(ClusterRole reader, Policy all)")
+                .withMessageEndingWith("--allow cluster-wide");
+        allowing("cluster-wide").check(objects, "run");
+    }
+
+    @Test
+    void otherNamespacesNeedTheirOwnPermission() {
+        List<HasMetadata> objects = objects(SERVICE.formatted(", namespace: payments"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> allowing("cluster-wide").check(objects, "run"))
+                .withMessageContaining("(Service web in payments)")
+                .withMessageEndingWith("--allow other-namespaces");
+        allowing("other-namespaces").check(objects, "run");
+        assertThatIllegalArgumentException().isThrownBy(() -> allowing("all")).withMessageContaining("cluster-wide");
+    }
+
+    @Test
+    void attachingRefusesWhatCouldLoseData() {
+        assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), false)).isEmpty();
+        assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), true))
+                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "pod-scale");
+        assertThat(Restrictions.of(workload("Deployment", "", "", ""), true))
+                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain");
+    }
+
+    @Test
+    void anAttachedPodWithAnEmptyDirIsNotReplacedUnlessItsOwnerAgrees() {
+        String volumes = "volumes: [{name: tmp, emptyDir: {}}, {name: data, emptyDir: {}}]";
+        String disposable = "annotations: {" + Restrictions.DISPOSABLE + ": '%s'}";
+        Map<String, String> refused =
+                Restrictions.of(workload("Deployment", disposable.formatted("tmp"), "", volumes), true);
+        assertThat(refused).containsKeys("pod-evict", "rollout-restart", "pod-scale");
+        assertThat(refused.get("pod-delete")).contains("deployment/db would lose its emptyDir volume data");
+        assertThat(Restrictions.of(workload("Deployment", disposable.formatted("tmp, data"), "", volumes), true))
+                .doesNotContainKey("pod-delete");
+        assertThat(Restrictions.of(workload("Deployment", "", "", volumes), false))
+                .isEmpty();
+    }
+
+    @Test
+    void aPodThatSharesNamespacesWithItsNodeGetsNoFaultInside() {
+        for (String setting : List.of("hostNetwork: true", "hostPID: true")) {
+            assertThat(Restrictions.of(workload("Deployment", "", "", setting), false))
+                    .containsKeys("partition", "kill", "clock")
+                    .doesNotContainKey("pod-delete");
+        }
+    }
+
+    @Test
+    void aRolloutThatWouldNeverEndIsRefused() {
+        for (List<HasMetadata> stuck : List.of(
+                workload("Deployment", "", "paused: true", ""),
+                workload("StatefulSet", "", "updateStrategy: {type: OnDelete}", ""),
+                workload("StatefulSet", "", "updateStrategy: {rollingUpdate: {partition: 1}}", ""))) {
+            assertThat(Restrictions.of(stuck, false)).containsOnlyKeys("rollout-restart", "rollout-upgrade");
+        }
+    }
+
+    @Test
+    void thePrintedRoleGivesNoAccessToSecretsOrNodes() {
+        Role role = YAML.unmarshal(Preflight.role(Optional.of("shop")));
+        assertThat(role.getMetadata().getNamespace()).isEqualTo("shop");
+        assertThat(role.getRules().stream().flatMap(rule -> rule.getResources().stream()))
+                .contains("pods/eviction")
+                .doesNotContain("*", "secrets", "nodes");
+    }
+
+    @Test
+    void aStoredUndoRecordIsReadBackAndCannotLeaveItsNamespace() {
+        Undo undo = Undo.replicas(
+                workload("StatefulSet", "namespace: shop, uid: u1", "", "").get(0), 3, 2);
+        assertThat(Undo.decode(undo.encode())).isEqualTo(undo);
+        assertThat(undo.path()).isEqualTo("/apis/apps/v1/namespaces/shop/statefulsets/db");
+        assertThat(undo.isIn("shop")).isTrue();
+        assertThat(undo.isIn("sho")).isFalse();
+        assertThat(new Undo("", undo.path() + "/../../../bank/statefulsets/db", "[]").isIn("shop"))
+                .isFalse();
+    }
+}
