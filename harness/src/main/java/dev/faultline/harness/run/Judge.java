@@ -220,8 +220,9 @@ public final class Judge {
         long since = earlier.windowFrom();
         Verdict ofWorkload = checked.findings().get(0).verdict();
         SideModels models = new SideModels(history, workload, options, ofWorkload);
-        List<NodeEvent> events =
-                events(folder).stream().filter(event -> event.time() >= since).toList();
+        List<NodeEvent> events = events(folder).stream()
+                .filter(event -> event.time() >= since && !event.kind().startsWith(NodeEvent.KUBERNETES))
+                .toList();
         List<String> entry = test.topology().entryAmong(test.nodes());
         AskedLevels levels = new ClientLevels(system, workload, options, entry.size()).in(history);
         Set<String> answers = workload.answers();

@@ -26,6 +26,9 @@ public record NodeEvent(
     /** It has become the leader. */
     public static final String LEADS = "leads";
 
+    /** The kind of an event of Kubernetes begins with this, and goes on with the event's reason. */
+    public static final String KUBERNETES = "kubernetes:";
+
     public NodeEvent {
         requireNonNull(node, "node is missing");
         requireNonNull(kind, "kind is missing");

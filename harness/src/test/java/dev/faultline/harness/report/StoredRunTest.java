@@ -7,6 +7,7 @@ import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.JsonLines;
+import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
@@ -73,6 +74,19 @@ class StoredRunTest {
         ParsedPage broken = ParsedPage.of(Files.readString(Report.write(folder)));
         assertThat(broken.text()).contains("node-metrics.jsonl could not be read: node-metrics.jsonl:1: ");
         assertThat(broken.text("timeline")).contains("leader, term 2").contains("resourcesnot measured");
+    }
+
+    @Test
+    void the_events_of_kubernetes_are_on_the_timeline_and_those_of_nodes_are_not() throws Exception {
+        try (JsonLines events = new JsonLines(folder.events())) {
+            events.append(List.of(
+                    new NodeEvent(2_000_000_000L, "n1", NodeEvent.KUBERNETES + "Killing", null, null, "Pod <db-0>"),
+                    new NodeEvent(-1, "n1", NodeEvent.KUBERNETES + "Scheduled", null, null, "before the run"),
+                    new NodeEvent(3_000_000_000L, "n2", "campaigns", null, 2L, null)));
+        }
+        String html = Files.readString(Report.write(folder));
+        assertThat(ParsedPage.of(html).text("timeline")).contains("Killing").doesNotContain("Scheduled", "campaigns");
+        assertThat(html).contains("Pod &lt;db-0&gt;");
     }
 
     @Test

@@ -82,6 +82,7 @@ public final class TimeStack {
             new AlertRows(alerts, axis).draw(html);
             new SeriesRows(alerts.prometheus().plots(), run.observed().monitored(), axis).draw(html);
         });
+        new EventRows(run.observed().kubernetesEvents(), axis).draw(html);
         int emphasised = emphasised(run);
         new NodeRows(run, tally, faults, emphasised).draw(html);
         new MetricRows(run, axis, emphasised).draw(html);

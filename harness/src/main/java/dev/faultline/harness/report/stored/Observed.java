@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.stored;
 
+import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
@@ -18,10 +19,22 @@ public final class Observed {
     private final Map<String, Map<String, Points>> byNode = new HashMap<>();
     private final Map<String, List<RoleChange>> roles = new HashMap<>();
     private final Map<String, List<RequestCount>> requests = new HashMap<>();
+    private final List<NodeEvent> kubernetesEvents = new ArrayList<>();
     private final Monitored monitored = new Monitored();
 
     public Monitored monitored() {
         return monitored;
+    }
+
+    /** Keeps only the events of Kubernetes. */
+    void add(NodeEvent event) {
+        if (event.kind().startsWith(NodeEvent.KUBERNETES)) {
+            kubernetesEvents.add(event);
+        }
+    }
+
+    public List<NodeEvent> kubernetesEvents() {
+        return List.copyOf(kubernetesEvents);
     }
 
     public void add(RequestCount count) {

@@ -11,6 +11,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
@@ -117,6 +118,7 @@ public final class RunReader {
         Observed observed = new Observed();
         lines(folder.nodeMetrics(), NodeSample.class, observed::add);
         lines(folder.roles(), RoleChange.class, observed::add);
+        lines(folder.events(), NodeEvent.class, observed::add);
         lines(folder.balancing(), RequestCount.class, observed::add);
         lines(SeriesSample.in(folder), SeriesSample.class, observed.monitored()::add);
         try {
