@@ -6,6 +6,7 @@ import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ public final class ThreadedClients implements Clients {
     private final Map<Integer, ProcessThread> threads = new HashMap<>();
     private final Map<ProcessThread, Deadline> deadlines = new HashMap<>();
     private final Rush rush = new Rush();
+    private final AtomicInteger busy = new AtomicInteger();
     private int sinceGivingWay;
     private boolean watching;
 
@@ -55,7 +57,12 @@ public final class ThreadedClients implements Clients {
     public void invoke(Invocation invocation, Consumer<Completion> done) {
         ProcessThread carrier = carrier(invocation);
         long now = scheduler.nanos();
-        Attempt attempt = new Attempt(invocation, done, rush.includes(now));
+        boolean rushed = rush.includes(now, busy.getAndIncrement(), threads.size() - 1);
+        Consumer<Completion> counted = completion -> {
+            busy.decrementAndGet();
+            done.accept(completion);
+        };
+        Attempt attempt = new Attempt(invocation, counted, rushed);
         carrier.perform(attempt);
         if (attempt.isRushed() && ++sinceGivingWay >= Math.max(ROUND_MIN, threads.size())) {
             sinceGivingWay = 0;

@@ -15,17 +15,12 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -61,6 +56,7 @@ final class Connection implements AutoCloseable {
     private final Server settings;
     private final Clock clock;
     private final byte[] buffer = new byte[8 << 10];
+    private final HttpCoreContext context = HttpCoreContext.create();
     private @Nullable Open open;
     private long idleSince;
 
@@ -93,7 +89,7 @@ final class Connection implements AutoCloseable {
                 response = http.receiveResponseHeader();
             } while (response.getCode() < 200);
             Reply reply = read(http, request, response, deadline);
-            reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(message, response, HttpCoreContext.create());
+            reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(message, response, context);
             idleSince = clock.nanos();
             return reply;
         } catch (HttpException e) {
@@ -171,13 +167,8 @@ final class Connection implements AutoCloseable {
 
     private Reply read(DefaultBHttpClientConnection http, Request request, ClassicHttpResponse response, long deadline)
             throws IOException, HttpException {
-        Map<String, List<String>> headers = new HashMap<>();
-        for (Header header : response.getHeaders()) {
-            headers.computeIfAbsent(header.getName().toLowerCase(Locale.ROOT), name -> new ArrayList<>())
-                    .add(header.getValue());
-        }
         if (!MessageSupport.canResponseHaveBody(request.method(), response)) {
-            return new Reply(response.getCode(), headers, "", true);
+            return new Reply(response, "", true);
         }
         http.receiveResponseEntity(response);
         HttpEntity entity = response.getEntity();
@@ -192,7 +183,7 @@ final class Connection implements AutoCloseable {
             http.setSocketTimeout(Timeout.ofMilliseconds(millisUntil(deadline)));
         }
         boolean delimited = entity.isChunked() || entity.getContentLength() >= 0;
-        return new Reply(response.getCode(), headers, body.toString(UTF_8), delimited);
+        return new Reply(response, body.toString(UTF_8), delimited);
     }
 
     private int millisUntil(long deadline) throws SocketTimeoutException {

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.harness.secret.Secrets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP response that has been read to its end. */
@@ -22,29 +24,27 @@ final class Reply {
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .build();
 
-    private final int status;
-    private final Map<String, List<String>> headers;
+    private final HttpResponse head;
     private final String text;
     private final boolean delimited;
     private @Nullable JsonNode content;
 
     /**
-     * @param headers by their names in lower case
+     * @param head the status and the headers
      * @param delimited whether the server marked the end of the body other than by closing the connection
      */
-    Reply(int status, Map<String, List<String>> headers, String text, boolean delimited) {
-        this.status = status;
-        this.headers = headers;
+    Reply(HttpResponse head, String text, boolean delimited) {
+        this.head = head;
         this.text = text;
         this.delimited = delimited;
     }
 
     int status() {
-        return status;
+        return head.getCode();
     }
 
-    List<String> header(String lowerCaseName) {
-        return headers.getOrDefault(lowerCaseName, List.of());
+    List<String> header(String name) {
+        return Stream.of(head.getHeaders(name)).map(Header::getValue).toList();
     }
 
     /** The body as JSON. A body that is not JSON becomes one string, without the white space around it. */
@@ -67,7 +67,7 @@ final class Reply {
     /** The status and the beginning of the body, for error messages. */
     @Override
     public String toString() {
-        return ("HTTP " + status + " " + excerpt(text)).strip();
+        return ("HTTP " + status() + " " + excerpt(text)).strip();
     }
 
     /** Secrets are masked first, because a part of a secret would no longer be recognized. */

@@ -9,20 +9,42 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The declared request of one operation: {@code METHOD PATH [BODY]}, with headers and form fields. */
-record RequestTemplate(String method, Template target, Map<String, Template> headers, Optional<Template> body) {
+/**
+ * The declared request of one operation: {@code METHOD PATH [BODY]}, with headers and form fields.
+ *
+ * @param placeholders the names of those that occur anywhere in the request
+ */
+record RequestTemplate(
+        String method,
+        Template target,
+        Map<String, Template> headers,
+        Optional<Template> body,
+        Set<String> placeholders) {
     private static final Pattern LINE = Pattern.compile("(?s)([A-Z]+)\\s+(/\\S*)(?:\\s+(.+))?");
     private static final String TYPE = "Content-Type";
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /** The request for the first page leaves out the cursor's query parameter, which a NUL character marks. */
     private static final String EMPTY_PARAMETER = "(?<=[?&])[^=&]+=%00(&|$)";
+
+    private RequestTemplate(String method, Template target, Map<String, Template> headers, Optional<Template> body) {
+        this(
+                method,
+                target,
+                headers,
+                body,
+                Stream.of(Stream.of(target), headers.values().stream(), body.stream())
+                        .flatMap(templates -> templates)
+                        .flatMap(template -> template.names().stream())
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
 
     /**
      * @param shared the whole {@code client} setting, whose headers apply to every operation
@@ -102,9 +124,7 @@ record RequestTemplate(String method, Template target, Map<String, Template> hea
     }
 
     boolean uses(String placeholder) {
-        return Stream.of(Stream.of(target), headers.values().stream(), body.stream())
-                .flatMap(templates -> templates)
-                .anyMatch(template -> template.names().contains(placeholder));
+        return placeholders.contains(placeholder);
     }
 
     Request fill(Map<String, ?> values) {
