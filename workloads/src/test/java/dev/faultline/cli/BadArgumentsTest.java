@@ -69,7 +69,7 @@ class BadArgumentsTest {
                     run --nodes 0                          | --nodes: must be 1 to 20, not 0
                     run --nodes -3                         | --nodes
                     run --system postgres --workload bank --nodes 5 | --nodes: must be 1 for postgres, not 5
-                    run --system postgres --workload counter | --workload: counter does not run on postgres (append, bank, long-fork, monotonic, mutex, register,
+                    run --system postgres --workload counter | --workload: counter does not run on postgres (append, bank, long-fork, monotonic, mutex, ranges, register,
                     check pom.xml                          | pom.xml:1:
                     check pom.xml --model list-append --key-by value-tuple | --key-by: applies only to linearizability; leave it out
                     run --nodes 21                         | --nodes: must be 1 to 20, not 21

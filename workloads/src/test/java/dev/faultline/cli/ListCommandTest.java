@@ -48,7 +48,7 @@ class ListCommandTest {
     @Test
     void details_show_the_default_number_of_nodes_and_the_options_of_a_model() {
         assertThat(Terminal.run("list", "etcd").out().get(1)).contains("(default 5)");
-        assertThat(Terminal.run("list", "bank").out()).anyMatch(line -> line.endsWith("overdrafts, total"));
+        assertThat(Terminal.run("list", "bank").out()).anyMatch(line -> line.endsWith("overdrafts, sagas, total"));
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.faultline.checkers.sequential.Sequential;
 import dev.faultline.checkers.session.SessionPromises;
 import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.txn.ListAppendChecker;
+import dev.faultline.checkers.txn.RangeChecker;
 import dev.faultline.checkers.txn.RwRegisterChecker;
 import dev.faultline.checkers.verdict.Checker;
 import java.util.ArrayList;
@@ -76,6 +77,10 @@ record CheckOptions(
         if (model.equals(ModelCheck.LIST_APPEND)) {
             requireTransactions(model, keys, Set.of());
             return CheckRequest.of(new ListAppendChecker().at(level(model)), UsageHints.ofLists());
+        }
+        if (model.equals(ModelCheck.RANGES)) {
+            requireTransactions(model, keys, Set.of());
+            return CheckRequest.of(new RangeChecker(level(model)), UsageHints.NONE);
         }
         OptionHints hints = new OptionHints(model, options, keys);
         if (model.equals(ModelCheck.RW_REGISTER)) {
@@ -139,7 +144,9 @@ record CheckOptions(
 
     /** The request, whose VALID names the level where it is about transactions and the user gave none. */
     CheckRequest namingLevel(String model, CheckRequest request, History history) {
-        if (consistency != null || !(model.equals(ModelCheck.LIST_APPEND) || model.equals(ModelCheck.RW_REGISTER))) {
+        if (consistency != null
+                || !List.of(ModelCheck.LIST_APPEND, ModelCheck.RW_REGISTER, ModelCheck.RANGES)
+                        .contains(model)) {
             return request;
         }
         return request.remarking("checked for serializable, the default; --consistency "

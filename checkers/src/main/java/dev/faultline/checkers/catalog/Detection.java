@@ -46,8 +46,10 @@ record Detection(CheckOptions given) {
         }
         Likeness like = likeness.get();
         KeyBy keys = Objects.requireNonNullElse(given.keyBy(), like.keyBy());
-        if (NamedCheckers.names().contains(like.model()) && !like.others().contains("set")) {
-            return detected(history); // this model has only one guarantee
+        boolean single =
+                NamedCheckers.names().contains(like.model()) && !like.others().contains("set");
+        if (single || like.model().equals(ModelCheck.RANGES)) {
+            return detected(history); // only one guarantee of this model is checked
         }
         Function<NilReads, CheckRequest> all =
                 nil -> CheckRequest.of(new WhatHolds(Promises.of(nil.model(), keys, nil.observed())), UsageHints.NONE);

@@ -37,6 +37,9 @@ public final class ModelCheck implements Checker {
     /** The model of transactions that write and read registers. */
     public static final String RW_REGISTER = "rw-register";
 
+    /** The model of transactions that insert rows and query ranges. */
+    public static final String RANGES = "ranges";
+
     /** Detects the model and reports the strongest guarantee that holds and the weakest that is violated. */
     public static final String ALL = "all";
 

@@ -29,7 +29,7 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
     static Set<String> names() {
         Set<String> names = new TreeSet<>(Models.names());
         names.addAll(NamedCheckers.names());
-        names.addAll(List.of(ModelCheck.LIST_APPEND, ModelCheck.RW_REGISTER, ModelCheck.ALL));
+        names.addAll(List.of(ModelCheck.LIST_APPEND, ModelCheck.RW_REGISTER, ModelCheck.RANGES, ModelCheck.ALL));
         return names;
     }
 

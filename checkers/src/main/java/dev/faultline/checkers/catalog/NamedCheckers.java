@@ -18,6 +18,9 @@ import dev.faultline.checkers.eventual.StalenessChecker;
 import dev.faultline.checkers.files.FilesChecker;
 import dev.faultline.checkers.internal.OptionValues;
 import dev.faultline.checkers.internal.access.AccessChecker;
+import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
+import dev.faultline.checkers.internal.atomic.IndexChecker;
+import dev.faultline.checkers.internal.atomic.SagaChecker;
 import dev.faultline.checkers.internal.cache.CacheChecker;
 import dev.faultline.checkers.internal.watch.OneTimeWatchChecker;
 import dev.faultline.checkers.internal.watch.WatchChecker;
@@ -79,10 +82,11 @@ final class NamedCheckers {
             })),
             Map.entry(
                     "bank",
-                    Known.ofEachKey(Set.of("total", "overdrafts", "accounts", "balance", "final-balances"), given -> {
-                        BankChecker checker = bank(given);
-                        return given.isSo("overdrafts") ? checker.overdrafts() : checker;
-                    })),
+                    Known.ofEachKey(
+                            Set.of("total", "overdrafts", "accounts", "balance", "final-balances", "sagas"), given -> {
+                                BankChecker checker = bank(given).sagas(given.isSo("sagas"));
+                                return given.isSo("overdrafts") ? checker.overdrafts() : checker;
+                            })),
             Map.entry("counter-bounds", Known.ofEachKey(Set.of("initial", "reads"), given -> {
                 CounterBoundsChecker checker =
                         new CounterBoundsChecker().startingAt(Objects.requireNonNullElse(given.number("initial"), 0L));
@@ -114,6 +118,13 @@ final class NamedCheckers {
                         .keyBy(keyBy);
             })),
             Map.entry("access", Known.of(Set.of("scope"), given -> new AccessChecker(given.asksScopeOfNode()))),
+            Map.entry(
+                    "atomic-commit",
+                    Known.of(
+                            Set.of("settle"),
+                            given -> new AtomicCommitChecker(given.settle(AtomicCommitChecker.SETTLE_SECONDS)))),
+            Map.entry("saga", Known.of(new SagaChecker())),
+            Map.entry("index", Known.of(Set.of("settle"), given -> new IndexChecker(given.settle(0)))),
             Map.entry("tasks", Known.of(new TaskChecker())),
             Map.entry("cache", Known.of(Set.of("stale-millis"), given -> {
                 long allowed = Objects.requireNonNullElse(given.number("stale-millis"), 0L);
@@ -168,6 +179,14 @@ final class NamedCheckers {
                     "value",
                     options.getOrDefault("scope", "cluster"),
                     Map.of("cluster", false, "node", true));
+        }
+
+        long settle(long preset) {
+            long seconds = Objects.requireNonNullElse(number("settle"), preset);
+            if (seconds < 0) {
+                throw new IllegalArgumentException(OPTION + " settle: must be 0 or more seconds, not " + seconds);
+            }
+            return seconds;
         }
 
         LogAnomaly[] anomalies(String option) {

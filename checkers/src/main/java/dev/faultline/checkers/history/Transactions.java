@@ -48,7 +48,7 @@ public final class Transactions {
     /** The codes of the few functions that steps have, each followed by its kind. */
     private int[] functions = {};
 
-    private Transactions(History history, boolean lists, @Nullable Object initialValue) {
+    private Transactions(History history, boolean lists, boolean withSteps, @Nullable Object initialValue) {
         this.history = history;
         this.lists = lists;
         this.values = history.values();
@@ -61,13 +61,13 @@ public final class Transactions {
         }
         int[] codes = new int[invocations.length];
         for (int transaction = 0; transaction < codes.length; transaction++) {
-            codes[transaction] = measure(transaction);
+            codes[transaction] = measure(transaction, withSteps);
         }
         int steps = firsts[codes.length];
         this.kinds = new byte[steps];
         this.keys = new int[steps];
         this.things = new int[steps];
-        for (int transaction = 0; transaction < codes.length; transaction++) {
+        for (int transaction = 0; withSteps && transaction < codes.length; transaction++) {
             if (!known[history.rows().function(invocations[transaction])]) {
                 throw new MalformedOperation(operation(transaction) + ": expected txn");
             }
@@ -97,7 +97,12 @@ public final class Transactions {
      * @throws MalformedOperation when an operation is no such transaction
      */
     public static Transactions of(History history) {
-        return new Transactions(history, true, null);
+        return new Transactions(history, true, true, null);
+    }
+
+    /** Returns only the outcomes and the order of a history's operations, for a checker that parses the steps itself. */
+    public static Transactions withoutSteps(History history) {
+        return new Transactions(history, false, false, null);
     }
 
     /**
@@ -115,7 +120,7 @@ public final class Transactions {
      * @throws MalformedOperation when an operation is no such transaction
      */
     public static Transactions ofRegisters(History history, @Nullable Object initial) {
-        return new Transactions(history, false, Edn.normal(initial));
+        return new Transactions(history, false, true, Edn.normal(initial));
     }
 
     /** What a read of a register returns before the first write: {@link #NOTHING} unless a value was given. */
@@ -124,14 +129,14 @@ public final class Transactions {
     }
 
     /** Notes the outcome of a transaction and where its steps end, and returns the code of the steps. */
-    private int measure(int transaction) {
+    private int measure(int transaction, boolean withSteps) {
         int invocation = invocations[transaction];
         Outcome outcome = history.outcome(invocation);
         outcomes[transaction] = outcome;
         int code = outcome == Outcome.OK
                 ? history.result(invocation)
                 : history.rows().value(invocation);
-        firsts[transaction + 1] = firsts[transaction] + (Values.isVector(code) ? values.length(code) : 0);
+        firsts[transaction + 1] = firsts[transaction] + (withSteps && Values.isVector(code) ? values.length(code) : 0);
         return code;
     }
 

@@ -62,6 +62,9 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
                     "grant revoke read write stale-read",
                     "access",
                     operations -> has(operations, "grant") || has(operations, "revoke")),
+            Kind.of("commit read", "atomic-commit", operations -> has(operations, "commit")),
+            Kind.of("saga read", "saga", operations -> has(operations, "saga")),
+            Kind.of("write delete compare", "index", operations -> has(operations, "compare")),
             Kind.of("send sums replay", "windows", operations -> has(operations, "sums")),
             Kind.of("join heartbeat announce assign read", "election", operations -> has(operations, "heartbeat")),
             Kind.of("read write", "cache", Likeness::namesCaches));
@@ -173,6 +176,10 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
     }
 
     private static Optional<List<String>> ofTransactions(History history, List<Operation> sample) {
+        if (hasPart(sample, part -> part.function().equals("insert"))
+                && hasPart(sample, part -> List.of("keys", "values").contains(part.function()))) {
+            return Optional.of(List.of("ranges"));
+        }
         // Reads alone say little, so then all transactions are looked at.
         List<Operation> operations =
                 hasPart(sample, part -> part.appends() || part.writes() || part.sends()) ? sample : history.judged();

@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,10 +37,11 @@ public final class BankChecker implements Checker {
     private final @Nullable Long total;
     private final boolean overdrafts;
     private final boolean finalBalances;
+    private final boolean sagas;
 
     /** Creates a checker that knows neither the accounts nor the total. */
     public BankChecker() {
-        this(0, 0, null, false, false);
+        this(0, 0, null, false, false, false);
     }
 
     /**
@@ -47,28 +49,35 @@ public final class BankChecker implements Checker {
      * @param balance what is on each in the beginning
      */
     public BankChecker(long accounts, long balance) {
-        this(accounts, balance, null, false, false);
+        this(accounts, balance, null, false, false, false);
         if (accounts < 1) {
             throw new IllegalArgumentException("accounts: must be 1 or more, not " + accounts);
         }
     }
 
-    private BankChecker(long accounts, long balance, @Nullable Long total, boolean overdrafts, boolean finalBalances) {
+    private BankChecker(
+            long accounts,
+            long balance,
+            @Nullable Long total,
+            boolean overdrafts,
+            boolean finalBalances,
+            boolean sagas) {
         this.accounts = accounts;
         this.balance = balance;
         this.total = total;
         this.overdrafts = overdrafts;
         this.finalBalances = finalBalances;
+        this.sagas = sagas;
     }
 
     /** Creates a checker that knows the total of all balances, but not the accounts. */
     public static BankChecker total(long total) {
-        return new BankChecker(0, 0, total, false, false);
+        return new BankChecker(0, 0, total, false, false, false);
     }
 
     /** Returns a checker that allows negative balances. */
     public BankChecker overdrafts() {
-        return new BankChecker(accounts, balance, total, true, finalBalances);
+        return new BankChecker(accounts, balance, total, true, finalBalances, sagas);
     }
 
     /**
@@ -83,7 +92,16 @@ public final class BankChecker implements Checker {
         if (compared && accounts == 0) {
             throw new IllegalArgumentException("final-balances: needs the accounts and their initial balance");
         }
-        return new BankChecker(accounts, balance, total, overdrafts, compared);
+        return new BankChecker(accounts, balance, total, overdrafts, compared, sagas);
+    }
+
+    /**
+     * Returns a checker for transfers that are, or are not, sagas. Sagas show intermediate states, so only the final reads
+     * must be right. The history must then end, for some node, with a read, an operation {@code running} that returns an
+     * empty list of sagas, and an equal read; otherwise the verdict is UNKNOWN.
+     */
+    public BankChecker sagas(boolean used) {
+        return new BankChecker(accounts, balance, total, overdrafts, finalBalances, used);
     }
 
     /** How many accounts there are, numbered from 0; 0 where that is not known. */
@@ -103,7 +121,7 @@ public final class BankChecker implements Checker {
 
     @Override
     public String claim() {
-        return "no read showed money created or lost"
+        return (sagas ? "no final read" : "no read") + " showed money created or lost"
                 + (overdrafts ? "" : ", or a negative balance")
                 + (finalBalances ? ", and the final balances match the transfers" : "");
     }
@@ -133,7 +151,11 @@ public final class BankChecker implements Checker {
                     }
                 }
                 case "transfer" -> transfers.add(Transfer.of(operation));
-                default -> throw new MalformedOperation(operation + ": expected transfer or read");
+                default -> {
+                    if (!sagas || !operation.function().equals(SagaBalances.RUNNING)) {
+                        throw new MalformedOperation(operation + ": expected transfer or read");
+                    }
+                }
             }
         }
         answered.sort(Comparator.comparingInt(Operation::completedRank));
@@ -146,10 +168,37 @@ public final class BankChecker implements Checker {
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
         Map<String, Object> details = details(reads, wrong.size(), transfers);
         details.put("total", books.total());
-        Verdict verdict = finalBalances && wrong.isEmpty()
-                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers).check(answered, details)
-                : verdict(reads, wrong, transfers);
+        Verdict verdict = sagas
+                ? ofSagas(SagaBalances.of(operations), reads, transfers, details)
+                : ofReads(reads, transfers, details);
         return new Finding(name(), verdict, details);
+    }
+
+    private Verdict ofSagas(
+            SagaBalances last, List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
+        if (last.lack().isPresent()) {
+            return Verdict.unknown(last.lack().get());
+        }
+        List<BankRead> finals = reads.stream()
+                .filter(read -> last.reads().contains(read.operation()))
+                .toList();
+        Verdict verdict = ofReads(finals, transfers, details);
+        long intermediate = reads.stream().filter(BankRead::isWrong).count();
+        if (intermediate > 0 && verdict instanceof Valid) {
+            details.merge(
+                    Finding.REMARK,
+                    intermediate + " of " + reads.size() + " reads showed an intermediate state, which sagas allow",
+                    (first, second) -> first + "; " + second);
+        }
+        return verdict;
+    }
+
+    private Verdict ofReads(List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
+        List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
+        return finalBalances && wrong.isEmpty()
+                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers)
+                        .check(reads.stream().map(BankRead::operation).toList(), details)
+                : verdict(reads, wrong, transfers);
     }
 
     private Books books(Operation first) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * A verdict on transactions as data under the names that Elle's users know: {@code valid?}, {@code anomaly-types}, {@code anomalies}, {@code
@@ -27,6 +28,9 @@ final class IsolationResult {
             "G-single-item", Isolation.CONSISTENT_VIEW,
             "G-nonadjacent-item", Isolation.SNAPSHOT_ISOLATION,
             "G2-item", Isolation.REPEATABLE_READ);
+
+    /** The cycles through predicates. Repeatable read allows them; otherwise they count like those through items. */
+    private static final Pattern PHANTOM = Pattern.compile("(G-single|G-nonadjacent|G2)(-process|-realtime)?");
 
     private IsolationResult() {}
 
@@ -58,8 +62,13 @@ final class IsolationResult {
                         example.operations().stream().map(Operation::toString).toList()));
             }
         }
-        List<Isolation> broken = levels(
-                other -> other.implies(level) || cases.keySet().stream().anyMatch(name -> isRuledOut(name, other)));
+        List<String> names = cases.keySet().stream()
+                .map(name ->
+                        PHANTOM.matcher(name).matches() ? PHANTOM.matcher(name).replaceFirst("$1-item$2") : name)
+                .toList();
+        boolean onlyPhantoms = cases.keySet().stream().allMatch(PHANTOM.asMatchPredicate());
+        List<Isolation> broken = levels(other -> !(onlyPhantoms && other == Isolation.REPEATABLE_READ)
+                && (other.implies(level) || names.stream().anyMatch(name -> isRuledOut(name, other))));
         List<Isolation> weakest = broken.stream()
                 .filter(one -> broken.stream().allMatch(other -> !one.implies(other) || other.implies(one)))
                 .toList();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /** Cycles of dependencies in the names of Elle, with a sentence for each edge. */
@@ -23,7 +24,7 @@ final class Telling {
     private final Transactions transactions;
     private final Isolation level;
     private final Reasons reasons;
-    private final StepWords words;
+    private final IntFunction<String> words;
 
     /** An edge from one transaction to another, nodes that only lead on left out. */
     record Edge(int from, int to, int kind, int cause) {}
@@ -45,6 +46,11 @@ final class Telling {
         /** Whether the transactions are over lists, not over registers. */
         boolean ofLists();
 
+        /** Describes what each transaction did. */
+        default IntFunction<String> words(Transactions transactions) {
+            return new StepWords(transactions, ofLists())::of;
+        }
+
         /**
          * Why one transaction must come before another, in a sentence.
          *
@@ -62,7 +68,7 @@ final class Telling {
         this.transactions = transactions;
         this.level = level;
         this.reasons = reasons;
-        this.words = new StepWords(transactions, reasons.ofLists());
+        this.words = reasons.words(transactions);
     }
 
     /** A cycle in a graph whose first nodes are the transactions. */
@@ -95,7 +101,7 @@ final class Telling {
         List<String> sentences = new ArrayList<>();
         names.entrySet().stream()
                 .limit(EDGES_MAX)
-                .forEach(named -> sentences.add(named.getValue() + " is " + words.of(named.getKey())));
+                .forEach(named -> sentences.add(named.getValue() + " is " + words.apply(named.getKey())));
         for (Edge edge : edges.subList(0, Math.min(EDGES_MAX, edges.size()))) {
             String from = names.getOrDefault(edge.from(), "?");
             String to = names.getOrDefault(edge.to(), "?");

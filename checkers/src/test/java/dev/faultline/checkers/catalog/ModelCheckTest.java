@@ -63,7 +63,7 @@ class ModelCheckTest {
     @Test
     void models_list_their_options() {
         assertThat(ModelCheck.options("bank"))
-                .containsExactly("accounts", "balance", "final-balances", "overdrafts", "total");
+                .containsExactly("accounts", "balance", "final-balances", "overdrafts", "sagas", "total");
         assertThat(ModelCheck.options("owner-mutex")).containsExactly("owner");
         assertThat(ModelCheck.options("register")).isEmpty();
     }

@@ -51,7 +51,7 @@ public interface Transactions extends Service {
 
         /**
          * The rows whose keys are at least {@code from} and less than {@code to}, read from the table in one statement.
-         * This method and the next two are needed only if the system {@linkplain Offered#offersQueries offers queries}.
+         * This method and the next one are needed only if the system {@linkplain Offered#offersQueries offers queries}.
          */
         default List<Row> rowsByKey(long from, long to) throws Exception {
             throw new UnsupportedOperationException("this system has no range queries");
@@ -65,7 +65,7 @@ public interface Transactions extends Service {
             throw new UnsupportedOperationException("this system has no queries by value");
         }
 
-        /** Deletes the row if it exists. */
+        /** Deletes the row if it exists. It is needed only if the system {@linkplain Offered#offersIndex offers an index}. */
         default void delete(long row) throws Exception {
             throw new UnsupportedOperationException("this system cannot delete rows");
         }
@@ -88,8 +88,16 @@ public interface Transactions extends Service {
             return List.of();
         }
 
-        /** Whether its transactions can query ranges of keys and of values, and delete rows. Default: false. */
+        /** Whether its transactions can query ranges of keys and of values. Default: false. */
         default boolean offersQueries() {
+            return false;
+        }
+
+        /**
+         * Whether its queries by value always read a secondary index, and its transactions can delete rows. A system
+         * that does must also offer queries. Default: false.
+         */
+        default boolean offersIndex() {
             return false;
         }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What clients do to a system, and which guarantees are checked. A workload does not depend on a particular system.
@@ -184,6 +185,14 @@ public interface Workload<S extends Service> {
      */
     default boolean changesMembers() {
         return false;
+    }
+
+    /**
+     * The keys that an operation names in its argument. On a {@link dev.faultline.harness.system.Sharded} system, the
+     * operation counts toward the load and the availability of their shards. Default: none.
+     */
+    default List<Long> keys(String function, @Nullable Object argument) {
+        return List.of();
     }
 
     Checker checker(Options options);

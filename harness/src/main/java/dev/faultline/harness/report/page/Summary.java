@@ -102,7 +102,10 @@ final class Summary {
         }
         return switch (decisive().map(Found::checker).orElse("")) {
             case "linearizable" -> "clients got stale or inconsistent results";
-            case "list-append", "rw-register", "long-fork" -> "transactions were not isolated as required";
+            case "list-append", "rw-register", "long-fork", "ranges" -> "transactions were not isolated as required";
+            case "atomic-commit" -> "a transaction did not end the same way for its client and all its participants";
+            case "saga" -> "a saga did not end wholly done or wholly undone, as its client was told";
+            case "index" -> "an index did not agree with its table";
             case "bank" -> "clients read wrong account balances";
             case "counter-bounds" -> "clients read wrong counter values";
             case "mutual-exclusion" -> "a lock did not keep other clients out";

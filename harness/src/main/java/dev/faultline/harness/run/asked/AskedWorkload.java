@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A workload in all but what clients do when. */
 public final class AskedWorkload<S extends Service> implements Workload<S> {
@@ -153,6 +154,11 @@ public final class AskedWorkload<S extends Service> implements Workload<S> {
     @Override
     public boolean changesMembers() {
         return workload.changesMembers();
+    }
+
+    @Override
+    public List<Long> keys(String function, @Nullable Object argument) {
+        return workload.keys(function, argument);
     }
 
     @Override

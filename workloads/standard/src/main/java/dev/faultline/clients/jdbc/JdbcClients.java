@@ -90,6 +90,11 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
     }
 
     @Override
+    public boolean offersQueries() {
+        return true;
+    }
+
+    @Override
     public Transactions transactions(Node node, Options options, Duration timeout) throws SQLException {
         return new JdbcTransactions(
                 connect(node, options, timeout),

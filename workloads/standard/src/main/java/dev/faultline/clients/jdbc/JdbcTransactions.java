@@ -81,6 +81,23 @@ record JdbcTransactions(TransactedConnection connection, Layout layout, Optional
             store(cell, "VARCHAR(20)", Long.toString(element), "{fn CONCAT(" + old + ", ?)}", BETWEEN + element);
         }
 
+        @Override
+        public List<Row> rowsByKey(long from, long to) throws SQLException {
+            return rowsBetween("id", from, to);
+        }
+
+        @Override
+        public List<Row> rowsByValue(long from, long to) throws SQLException {
+            return rowsBetween(Tables.VALUE, from, to);
+        }
+
+        /** The workloads that query have no options for the layout, so all rows are in one table. */
+        private List<Row> rowsBetween(String column, long from, long to) throws SQLException {
+            String sql = "SELECT id, " + Tables.VALUE + " FROM " + Tables.ROWS + " WHERE " + column + " >= ? AND "
+                    + column + " < ?";
+            return Statements.select(connection, sql, row -> new Row(row.getLong(1), row.getLong(2)), from, to);
+        }
+
         /** Inserts {@code first}, or sets an existing row to the expression {@code updated} with its parameter. */
         private void store(Cell cell, String type, Object first, String updated, Object parameter) throws SQLException {
             if (upsert.isPresent()) {

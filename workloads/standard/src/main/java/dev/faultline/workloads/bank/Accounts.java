@@ -1,21 +1,32 @@
 package dev.faultline.workloads.bank;
 
 import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Transactions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Accounts numbered from 0, kept as rows of the same number. */
 final class Accounts implements Service {
     private final Transactions transactions;
+    private final @Nullable Sagas sagas;
     private final List<Long> numbers;
     private final long balance;
 
-    /** @param balance what is on each account in the beginning */
     Accounts(Transactions transactions, long accounts, long balance) {
+        this(transactions, null, accounts, balance);
+    }
+
+    /**
+     * @param sagas performs the transfers; null if each is one transaction
+     * @param balance what is on each account in the beginning
+     */
+    Accounts(Transactions transactions, @Nullable Sagas sagas, long accounts, long balance) {
+        this.sagas = sagas;
         this.transactions = transactions;
         this.numbers = LongStream.range(0, accounts).boxed().toList();
         this.balance = balance;
@@ -42,6 +53,9 @@ final class Accounts implements Service {
      * @return whether there was enough to take; else nothing is written
      */
     boolean transfer(long from, long to, long amount) throws Exception {
+        if (sagas != null) {
+            return sagas.transfer(from, to, amount);
+        }
         return transactions.transact(transaction -> {
             Map<Long, Long> balances = transaction.read(List.of(from, to));
             long rest = there(balances, from) - amount;
@@ -54,6 +68,13 @@ final class Accounts implements Service {
         });
     }
 
+    /** The transfers that are sagas and not yet finished. */
+    List<String> running() throws Exception {
+        return sagas == null
+                ? List.of()
+                : sagas.running().stream().distinct().sorted().toList();
+    }
+
     private static long there(Map<Long, Long> balances, long account) throws DefiniteFailure {
         Long balance = balances.get(account);
         if (balance == null) {
@@ -64,6 +85,10 @@ final class Accounts implements Service {
 
     @Override
     public void close() {
-        transactions.close();
+        try (transactions) {
+            if (sagas != null) {
+                sagas.close();
+            }
+        }
     }
 }

@@ -4,12 +4,15 @@ import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.mix;
 import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
+import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.txn.BankChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Replicas;
+import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ChecksRestores;
@@ -22,6 +25,8 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.KeyDistribution;
+import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Transfers between two accounts and reads of all accounts, each in one transaction. A transfer reads both balances,
@@ -46,6 +52,8 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     private static final Keyword TO = Keyword.of("to");
     private static final Keyword AMOUNT = Keyword.of("amount");
     private static final String TOO_LITTLE = "the balance would be negative";
+    private static final Operation RUNNING = Operation.of("running");
+    private static final String SAGAS = "sagas";
     private static final String FINAL_BALANCES = "final-balances";
 
     /** A resent transfer that is rejected for lack of funds stays unknown, and unknown transfers hide doubled ones. */
@@ -68,7 +76,15 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
                                 + " outcome is unknown, and balance defaults to " + AMPLE_BALANCE
                                 + "; the default is yes with resend=yes",
                         "no",
-                        "yes"));
+                        "yes"),
+                KeyDistribution.OPTION,
+                Option.oneOf(
+                        SAGAS,
+                        "yes: transfers are sagas, which show intermediate states, so only the final reads are checked;"
+                                + " the default depends on the system",
+                        "no",
+                        "yes"),
+                Settling.option("sagas to finish", AtomicCommitChecker.SETTLE_SECONDS));
     }
 
     @Override
@@ -83,10 +99,21 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
         if ("yes".equals(options.all().get("resend"))) {
             defaults.put(FINAL_BALANCES, "yes");
         }
+        if (transfersBySaga(system, options)) {
+            defaults.put(SAGAS, "yes");
+        }
         if (checksFinalBalances(options.withDefaults(defaults))) {
             defaults.put("balance", AMPLE_BALANCE);
         }
         return defaults;
+    }
+
+    private static boolean transfersBySaga(SystemUnderTest system, Options options) {
+        return system instanceof Sagas.Offered offered && offered.transfersBySaga(options);
+    }
+
+    private static boolean checksSagas(Options options) {
+        return "yes".equals(options.all().get(SAGAS));
     }
 
     private static boolean checksFinalBalances(Options options) {
@@ -117,6 +144,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     public Accounts open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
         return new Accounts(
                 ((Transactions.Offered) system).transactions(node, options, timeout),
+                transfersBySaga(system, options) ? ((Sagas.Offered) system).sagas(node, options, timeout) : null,
                 options.number("accounts"),
                 options.number("balance"));
     }
@@ -148,16 +176,27 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     @Override
     public Generator operations(Shape shape, Options options) {
         int accounts = Math.toIntExact(options.number("accounts"));
-        return mix(repeat(READ), repeat(turn -> transfer(turn, accounts)));
+        KeyDistribution distribution = KeyDistribution.of(options);
+        return mix(repeat(READ), repeat(turn -> transfer(turn, accounts, distribution)));
     }
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return eachThread(once(READ));
+        if (!checksSagas(options)) {
+            return eachThread(once(READ));
+        }
+        Generator read = Settling.attempt(READ, balances -> true);
+        return Settling.onEachNode(
+                shape,
+                then(
+                        Settling.await(RUNNING, List.of()::equals, options),
+                        read,
+                        Settling.attempt(RUNNING, List.of()::equals),
+                        read));
     }
 
-    private static Operation transfer(Turn turn, int accounts) {
-        long from = turn.dice().below(accounts);
+    private static Operation transfer(Turn turn, int accounts, KeyDistribution distribution) {
+        long from = distribution.choose(turn, accounts, 0);
         long to = (from + 1 + turn.dice().below(accounts - 1)) % accounts;
         Map<Keyword, Long> transfer = new LinkedHashMap<>();
         transfer.put(FROM, from);
@@ -170,6 +209,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     public Completion apply(Accounts accounts, Invocation invocation) throws Exception {
         return switch (invocation.function()) {
             case "read" -> Completion.ok(accounts.read());
+            case "running" -> Completion.ok(accounts.running());
             case "transfer" -> {
                 Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(invocation.value());
                 yield accounts.transfer(number(transfer, FROM), number(transfer, TO), number(transfer, AMOUNT))
@@ -185,13 +225,20 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     }
 
     @Override
+    public List<Long> keys(String function, @Nullable Object argument) {
+        return argument instanceof Map<?, ?> transfer && transfer.containsKey(FROM)
+                ? List.of(number(transfer, FROM), number(transfer, TO))
+                : List.of();
+    }
+
+    @Override
     public Set<String> functions() {
         return Set.of("read", "transfer");
     }
 
     @Override
     public Set<String> reads() {
-        return Set.of("read");
+        return Set.of("read", RUNNING.function());
     }
 
     @Override
@@ -212,6 +259,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     @Override
     public Checker checker(Options options) {
         return new BankChecker(options.number("accounts"), options.number("balance"))
-                .finalBalances(checksFinalBalances(options));
+                .finalBalances(checksFinalBalances(options))
+                .sagas(checksSagas(options));
     }
 }

@@ -11,6 +11,7 @@ import dev.faultline.harness.generator.Turn;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.workloads.internal.KeyDistribution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +32,7 @@ final class StepTraffic {
     private static final Option PER_KEY = Option.number(
             "txns-per-key", "the number of transactions after which a new key replaces the oldest one", 40, 1);
 
-    static final List<Option> OPTIONS = List.of(KEYS, LENGTH, PER_KEY, WriteNodes.OPTION);
+    static final List<Option> OPTIONS = List.of(KEYS, LENGTH, PER_KEY, WriteNodes.OPTION, KeyDistribution.OPTION);
     static final Map<String, List<String>> VARIATIONS = Map.of(
             KEYS.name(), List.of("3", "5", "10"),
             LENGTH.name(), List.of("2", "4", "4", "8"),
@@ -51,6 +52,7 @@ final class StepTraffic {
     private final int length;
     private final long perKey;
     private final WriteNodes writers;
+    private final KeyDistribution distribution;
 
     StepTraffic(Keyword writing, Shape shape, Options options) {
         this.writing = writing;
@@ -59,6 +61,7 @@ final class StepTraffic {
         this.length = Math.toIntExact(options.number(LENGTH.name()));
         this.perKey = options.number(PER_KEY.name());
         this.writers = WriteNodes.of(shape, options);
+        this.distribution = KeyDistribution.of(options);
     }
 
     static void requireConsistent(Options options) {
@@ -76,7 +79,7 @@ final class StepTraffic {
         int size = 1 + turn.dice().below(length);
         boolean writes = false;
         for (int i = 0; i < size; i++) {
-            long key = oldest(turn) + turn.dice().below(keys);
+            long key = oldest(turn) + distribution.choose(turn, keys, i);
             boolean reads = turn.dice().below(2) == 0 || !writers.mayWrite(turn.thread());
             steps.add(reads ? reading(key) : Arrays.asList(writing, key, turn.ordinal() * length + i));
             writes |= !reads;
@@ -116,6 +119,17 @@ final class StepTraffic {
 
     private long oldest(Turn turn) {
         return turn.ordinal() / perKey;
+    }
+
+    /** The keys of those steps of a transaction that name a single key. */
+    static List<Long> keys(@Nullable Object transaction) {
+        List<Long> keys = new ArrayList<>();
+        for (Object one : transaction instanceof List<?> steps ? steps : List.of()) {
+            if (one instanceof List<?> step && step.get(1) instanceof Long key) {
+                keys.add(key);
+            }
+        }
+        return keys;
     }
 
     static List<@Nullable Object> reading(long key) {

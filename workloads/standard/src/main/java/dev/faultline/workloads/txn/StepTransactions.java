@@ -176,6 +176,11 @@ public abstract class StepTransactions implements Workload<Transactions> {
     }
 
     @Override
+    public List<Long> keys(String function, @Nullable Object argument) {
+        return StepTraffic.keys(argument);
+    }
+
+    @Override
     public final Set<String> functions() {
         return Set.of("txn");
     }

@@ -1,4 +1,4 @@
-/** Workloads of short transactions on rows: rw-register, long-fork, monotonic, mutex and unique-ids. */
+/** Workloads of short transactions on rows: rw-register, ranges, long-fork, monotonic, mutex and unique-ids. */
 @NullMarked
 package dev.faultline.workloads.txn;
 

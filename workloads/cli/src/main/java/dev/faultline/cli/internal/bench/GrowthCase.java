@@ -104,6 +104,10 @@ record GrowthCase(String options, String variant, Source source, Damage damage) 
         table.scripted("causal-reverse", GrowthScripts.growingSet("write"));
         table.scripted("bank --option total=20", GrowthScripts::bank);
         table.scripted("access", GrowthScripts::access);
+        table.scripted("atomic-commit", GrowthScripts::atomicCommit);
+        table.scripted("saga", GrowthScripts::saga);
+        table.scripted("index", GrowthScripts::index);
+        table.scripted("ranges --consistency strict-serializable", GrowthScripts::ranges);
         table.scripted("cache", GrowthScripts::cache);
         table.scripted("convergence" + KEYED, GrowthScripts::convergence);
         table.scripted("election", GrowthScripts::election);

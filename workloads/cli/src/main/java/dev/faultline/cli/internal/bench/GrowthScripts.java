@@ -6,6 +6,7 @@ import dev.faultline.harness.client.WindowSums;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -235,6 +236,55 @@ final class GrowthScripts {
         long from = round.number() % 2;
         round.call("transfer", Map.of(Keyword.of("from"), from, Keyword.of("to"), 1 - from, Keyword.of("amount"), 1));
         round.call("read", null, Map.of(0, 9 + from, 1, round.isBroken() ? 0 : 11 - from));
+    }
+
+    /** The transaction of a broken round is missing under its second key. */
+    static void atomicCommit(Round round) {
+        round.call("commit", Map.of("id", round.number(), "keys", List.of(0, 1)));
+        if (round.isLast() && round.readsAll()) {
+            List<Long> all = LongStream.rangeClosed(0, round.number()).boxed().toList();
+            round.call(
+                    "read", null, Map.of("in-doubt", List.of(), "committed", Map.of(0, all, 1, round.kept(id -> id))));
+        }
+    }
+
+    /** Every third saga is undone. In a broken round, a step or its compensation is lost. */
+    static void saga(Round round) {
+        Map<String, Object> saga = Map.of("id", round.number(), "keys", List.of(0, 1));
+        if (round.number() % 3 == 0) {
+            round.failBy(CLIENTS, "saga", saga, "undone");
+        } else {
+            round.call("saga", saga);
+        }
+        if (round.isLast() && round.readsAll()) {
+            Map<Long, Integer> first = new TreeMap<>();
+            Map<Long, Integer> second = new TreeMap<>();
+            for (long id = 0; id <= round.number(); id++) {
+                first.put(id, id % 3 == 0 ? 0 : 1);
+                second.put(id, (id % 3 == 0) == round.wasBroken(id) ? 1 : 0);
+            }
+            round.call("read", null, Map.of("running", List.of(), "effects", Map.of(0, first, 1, second)));
+        }
+    }
+
+    static void index(Round round) {
+        List<List<Long>> rows = rows(written(round));
+        rows.forEach(row -> round.call("write", row));
+        round.call("compare", list(0, 9), Map.of("index", rows.subList(round.isBroken() ? 1 : 0, 3), "table", rows));
+    }
+
+    /** Each query returns the rows of two rounds, but in a broken round it misses one. */
+    static void ranges(Round round) {
+        long from = Math.max(0, 3 * round.number() - 3);
+        long to = 3 * round.number() + 3;
+        round.call(
+                "txn", written(round).mapToObj(key -> list("insert", key, key)).toList());
+        List<List<Long>> rows = rows(LongStream.range(from, round.isBroken() ? to - 1 : to));
+        round.call("txn", List.of(list("values", list(from, to), null)), List.of(list("values", list(from, to), rows)));
+    }
+
+    private static List<List<Long>> rows(LongStream keys) {
+        return keys.mapToObj(key -> List.of(key, key)).toList();
     }
 
     static void longFork(Round round) {

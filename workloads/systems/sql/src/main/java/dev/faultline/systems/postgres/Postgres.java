@@ -188,6 +188,11 @@ public final class Postgres
     }
 
     @Override
+    public boolean offersQueries() {
+        return true;
+    }
+
+    @Override
     public Transactions transactions(Node node, Options options, Duration timeout) throws SQLException {
         return clients.transactions(node, options, timeout);
     }

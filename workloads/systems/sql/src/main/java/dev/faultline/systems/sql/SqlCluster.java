@@ -115,6 +115,11 @@ public abstract class SqlCluster
     }
 
     @Override
+    public boolean offersQueries() {
+        return true;
+    }
+
+    @Override
     public Transactions transactions(Node node, Options options, Duration timeout) throws SQLException {
         return clients(options).transactions(node, options, timeout);
     }

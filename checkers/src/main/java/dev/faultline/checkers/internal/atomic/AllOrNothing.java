@@ -1,0 +1,250 @@
+package dev.faultline.checkers.internal.atomic;
+
+import dev.faultline.checkers.history.Edn;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.MalformedOperation;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the checkers of atomic commit and of sagas share: at the end, each {@link Change} has taken effect once under all of
+ * its keys or under none, as its client was told.
+ *
+ * <p>A read first lists the unfinished changes and then visits the keys one by one, so it is no snapshot. If it lists
+ * nothing as unfinished, every change that had begun before the read is finished, and the read shows its final state. A
+ * change of unknown outcome, however, may still be in the network and begin in the middle of the read. Half of such a
+ * change is therefore a violation only if an earlier read proves that it had begun, and workloads read twice.
+ *
+ * <p>The time is linear in the size of the history.
+ */
+abstract class AllOrNothing implements Checker {
+    private final String function;
+    private final String noun;
+    private final String unfinishedField;
+
+    /**
+     * A change whose final state is wrong.
+     *
+     * @param kind a few words under which such violations are counted
+     * @param what completes a sentence that begins with the change
+     */
+    record Violation(String kind, String what) {}
+
+    /**
+     * @param function the function of the changes
+     * @param noun what explanations call a change
+     * @param unfinishedField the field in which a read lists the unfinished changes
+     */
+    AllOrNothing(String function, String noun, String unfinishedField) {
+        this.function = function;
+        this.noun = noun;
+        this.unfinishedField = unfinishedField;
+    }
+
+    /** Parses a successful read that lists nothing as unfinished. */
+    abstract Effects effects(Operation read);
+
+    /**
+     * Judges the state of a finished change.
+     *
+     * @param seen whether an earlier read showed an effect of it
+     */
+    abstract Optional<Violation> judge(Change change, Effects effects, boolean seen);
+
+    /** The verdict on a node's last read that still lists these changes as unfinished. */
+    abstract Verdict unfinished(Operation read, Collection<?> names, long quietNanos);
+
+    /** Why these changes could not have revealed a violation, or empty if they could. */
+    abstract Optional<String> vacuity(Collection<Change> changes);
+
+    @Override
+    public final Verdict check(History history) {
+        return find(history).verdict();
+    }
+
+    @Override
+    public final Finding find(History history) {
+        try {
+            Map<Long, Change> changes = new LinkedHashMap<>();
+            List<Operation> reads = new ArrayList<>();
+            for (Operation operation : history.operations()) {
+                if (operation.function().equals("read")) {
+                    reads.add(operation);
+                } else {
+                    add(operation, changes);
+                }
+            }
+            return new Finding(name(), new Judging(changes, reads).verdict(), details(changes.values()));
+        } catch (MalformedOperation e) {
+            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+        }
+    }
+
+    private void add(Operation operation, Map<Long, Change> changes) {
+        if (!operation.function().equals(function)) {
+            throw new MalformedOperation(operation + ": expected " + function + " or read");
+        }
+        Change change = Change.of(operation);
+        if (changes.put(change.id(), change) != null) {
+            throw new MalformedOperation(operation + ": another " + noun + " has the ID " + change.id() + " too");
+        }
+    }
+
+    private Map<String, Object> details(Collection<Change> changes) {
+        Map<Outcome, Long> counts =
+                changes.stream().collect(Collectors.groupingBy(Change::outcome, Collectors.counting()));
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("successful " + noun + "s", counts.getOrDefault(Outcome.OK, 0L));
+        details.put("failed " + noun + "s", counts.getOrDefault(Outcome.FAIL, 0L));
+        details.put(noun + "s of unknown outcome", counts.getOrDefault(Outcome.INFO, 0L));
+        return details;
+    }
+
+    /** {@code key 4} or {@code keys 4, 7}. */
+    static String keys(List<Long> keys) {
+        return (keys.size() == 1 ? "key " : "keys ")
+                + keys.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    private Collection<?> unfinished(Operation read) {
+        return new Parts(read).collection(read.result(), unfinishedField);
+    }
+
+    /** The check of one history. */
+    private final class Judging {
+        private final Map<Long, Change> changes;
+        private final FinalReads finals;
+
+        /** The reads that list nothing as unfinished, by the rank of their invocation. */
+        private final Map<Integer, Effects> settled = new LinkedHashMap<>();
+
+        Judging(Map<Long, Change> changes, List<Operation> reads) {
+            this.changes = changes;
+            this.finals = FinalReads.of(
+                    changes.values().stream().map(Change::operation).toList(), reads);
+            for (Operation read : reads) {
+                if (read.isOk() && unfinished(read).isEmpty()) {
+                    settled.put(read.invokedRank(), effects(read));
+                }
+            }
+        }
+
+        Verdict verdict() {
+            List<Verdict> verdicts = new ArrayList<>();
+            for (Operation read : finals.lastOfEachNode()) {
+                Effects effects = settled.get(read.invokedRank());
+                verdicts.add(
+                        effects == null ? unfinished(read, unfinished(read), finals.quietNanos(read)) : of(effects));
+            }
+            if (verdicts.isEmpty()) {
+                return Verdict.unknown("the final state is unknown: no read succeeded after the last " + noun);
+            }
+            vacuity(changes.values()).map(Verdict::unknown).ifPresent(verdicts::add);
+            return Verdict.compose(verdicts);
+        }
+
+        private Verdict of(Effects effects) {
+            List<Effects> earlier = settled.values().stream()
+                    .filter(other -> other.read.completedRank() < effects.read.invokedRank())
+                    .toList();
+            Map<Change, Violation> violations = new LinkedHashMap<>();
+            Change open = null;
+            for (Change change : changes.values()) {
+                boolean seen = change.outcome() != Outcome.OK && firstShowing(change, earlier) != null;
+                boolean whole = effects.isEverywhere(change, 0) || effects.isEverywhere(change, 1);
+                if (change.outcome() != Outcome.INFO || seen || whole) {
+                    judge(change, effects, seen).ifPresent(violation -> violations.put(change, violation));
+                } else {
+                    open = change;
+                }
+            }
+            if (!violations.isEmpty()) {
+                return Verdict.invalid(witness(violations, effects, earlier));
+            }
+            Optional<Effects.Entry> stray = effects.stray(changes);
+            if (stray.isPresent()) {
+                return Verdict.invalid(Witness.of(
+                        "key " + stray.get().key() + " has an effect of " + noun + " "
+                                + stray.get().id() + ", but no client sent such a " + noun + " for that key",
+                        Cited.culprit(effects.read, "shows the effect")));
+            }
+            return open == null
+                    ? Verdict.valid()
+                    : Verdict.unknown("the last read shows a part of " + noun + " " + open.id()
+                            + ", which may have begun during that read; one more read would decide");
+        }
+
+        private static @Nullable Effects firstShowing(Change change, List<Effects> reads) {
+            for (Effects effects : reads) {
+                if (!effects.isEverywhere(change, 0)) {
+                    return effects;
+                }
+            }
+            return null;
+        }
+
+        private Witness witness(Map<Change, Violation> violations, Effects effects, List<Effects> earlier) {
+            Map.Entry<Change, Violation> first =
+                    violations.entrySet().iterator().next();
+            Change change = first.getKey();
+            List<String> story = new ArrayList<>();
+            List<Cited> cited = new ArrayList<>();
+            story.add(new Parts(change.operation()).who() + " sent " + noun + " " + change.id() + " for "
+                    + keys(change.keys()) + ", and " + answer(change.operation()));
+            cited.add(Cited.lost(change.operation(), first.getValue().kind()));
+            Effects before = change.outcome() == Outcome.OK ? null : firstShowing(change, earlier);
+            if (before != null) {
+                story.add("an earlier read by " + new Parts(before.read).who() + " found " + state(change, before));
+                cited.add(Cited.context(before.read, "shows that it had begun"));
+            }
+            story.add("the final read by " + new Parts(effects.read).who() + " found no " + noun + " "
+                    + unfinishedField.replace('-', ' ') + ", and " + state(change, effects));
+            cited.add(Cited.symptom(effects.read, "shows the final state"));
+            if (violations.size() > 1) {
+                Map<String, Integer> counts = new TreeMap<>();
+                violations.values().forEach(violation -> counts.merge(violation.kind(), 1, Integer::sum));
+                story.add(violations.size() + " of " + changes.size() + " " + noun + "s are wrong: "
+                        + counts.entrySet().stream()
+                                .map(count -> count.getValue() + " " + count.getKey())
+                                .collect(Collectors.joining(", ")));
+            }
+            return Witness.of(
+                    noun + " " + change.id() + " " + first.getValue().what(), story, cited.toArray(Cited[]::new));
+        }
+
+        private static String answer(Operation operation) {
+            String error = operation.error() == null ? "" : " (" + Edn.print(operation.error()) + ")";
+            return switch (operation.outcome()) {
+                case OK -> "was told that it succeeded";
+                case FAIL -> "was told that it failed" + error;
+                case INFO -> "did not learn its outcome" + error;
+            };
+        }
+
+        private static String state(Change change, Effects effects) {
+            return "its effect "
+                    + change.keys().stream()
+                            .map(key -> times(effects.count(key, change.id())) + " under key " + key)
+                            .collect(Collectors.joining(", "));
+        }
+
+        private static String times(long count) {
+            return count == 0 ? "missing" : count == 1 ? "once" : count + " times";
+        }
+    }
+}

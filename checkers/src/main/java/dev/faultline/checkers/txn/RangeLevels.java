@@ -1,0 +1,118 @@
+package dev.faultline.checkers.txn;
+
+import static dev.faultline.checkers.txn.DependencyGraph.ON;
+import static dev.faultline.checkers.txn.DependencyGraph.RW;
+import static dev.faultline.checkers.txn.DependencyGraph.WR;
+
+import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.txn.Isolation.Order;
+import dev.faultline.checkers.txn.Isolation.Rule;
+import dev.faultline.checkers.txn.RangeSteps.Insert;
+import dev.faultline.checkers.txn.RangeSteps.Query;
+import dev.faultline.checkers.txn.RangeSteps.Step;
+import dev.faultline.checkers.txn.Telling.Edge;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/** Decides which levels transactions with range queries satisfy, and explains their cycles. */
+final class RangeLevels implements Levels, Telling.Reasons {
+    private final RangeSteps steps;
+    private final RangeDependencies dependencies;
+    private final Map<Order, DependencyGraph> cores = new EnumMap<>(Order.class);
+    private boolean complete = true;
+
+    RangeLevels(RangeSteps steps, RangeDependencies dependencies) {
+        this.steps = steps;
+        this.dependencies = dependencies;
+    }
+
+    static boolean decides(Isolation level) {
+        return level.rule == Rule.READS || level.rule == Rule.SNAPSHOT || level.rule == Rule.ALL;
+    }
+
+    /** Repeatable read forbids only anti-dependencies on items, and here all are on predicates. */
+    private static Isolation onPredicates(Isolation level) {
+        return level == Isolation.REPEATABLE_READ ? Isolation.READ_COMMITTED : level;
+    }
+
+    private DependencyGraph core(Order order) {
+        return cores.computeIfAbsent(order, dependencies::core);
+    }
+
+    @Override
+    public boolean holds(Isolation level) {
+        DependencyGraph core = core(level.order);
+        int seen = WR | ON | level.order.kind;
+        return switch (onPredicates(level).rule) {
+            case READS -> core.isAcyclic(seen);
+            case SNAPSHOT -> Layers.of(core, seen | RW, seen).isAcyclic(-1);
+            case ALL -> core.nodes() == 0;
+            default -> throw new Undecided("range queries cannot be checked for " + level.word());
+        };
+    }
+
+    @Override
+    public List<Anomaly> broken(Isolation level, boolean remark) {
+        if (holds(level)) {
+            return List.of();
+        }
+        Cycles cycles = new Cycles(steps.transactions, core(level.order), onPredicates(level), this, true, false);
+        List<Anomaly> found = cycles.find(true).stream().map(RangeLevels::named).toList();
+        complete = cycles.isComplete();
+        return found;
+    }
+
+    /** {@link Cycles} names each cycle with an anti-dependency as if it were on items. */
+    private static Anomaly named(Anomaly cycle) {
+        if (!cycle.name().contains("-item")) {
+            return cycle;
+        }
+        return new Anomaly(cycle.name().replace("-item", ""), cycle.size(), () -> {
+            Counterexample example = cycle.counterexample().get();
+            String kind = example.shape().name();
+            Shape shape = new Shape(
+                    kind.isEmpty() ? "phantom" : "phantom " + kind,
+                    example.shape().sentence());
+            return new Counterexample(shape, example.sentences(), example.operations(), example.arrows());
+        });
+    }
+
+    @Override
+    public boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public Tie tie(Edge edge) {
+        return edge.kind() == WR ? Tie.SEEN : Tie.MISSED;
+    }
+
+    @Override
+    public boolean ofLists() {
+        return false;
+    }
+
+    @Override
+    public IntFunction<String> words(Transactions transactions) {
+        return steps::words;
+    }
+
+    @Override
+    public String why(Edge edge, String from, String to) {
+        boolean seen = edge.kind() == WR;
+        for (Step read : steps.of(seen ? edge.to() : edge.from())) {
+            for (Step write : steps.of(seen ? edge.from() : edge.to())) {
+                if (read instanceof Query query
+                        && write instanceof Insert insert
+                        && query.matches(insert.key(), insert.value())
+                        && query.returned(insert.key()) == seen) {
+                    return (seen ? to : from) + "'s query " + query.predicate() + (seen ? " returned " : " missed ")
+                            + insert.row() + ", which " + (seen ? from : to) + " inserted";
+                }
+            }
+        }
+        throw new IllegalStateException("no query explains the edge " + edge);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.faultline.workloads.atomic;
+
+import static dev.faultline.harness.generator.Generators.repeat;
+
+import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.internal.atomic.IndexChecker;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.Transactions;
+import dev.faultline.harness.client.Transactions.Row;
+import dev.faultline.harness.client.Transactions.Transaction;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.KeyDistribution;
+import dev.faultline.workloads.internal.Rows;
+import dev.faultline.workloads.internal.Settling;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clients write and delete rows, and look up a range of values both in a secondary index and in its table, in one
+ * transaction. The two must return the same rows.
+ */
+public final class Index implements Workload<Transactions> {
+    private static final Keyword INDEX = Keyword.of("index");
+    private static final Keyword TABLE = Keyword.of("table");
+    private static final String COMPARE = "compare";
+    private static final int VALUES = 100;
+    private static final int VALUES_COMPARED = 25;
+
+    @Override
+    public List<Option> options() {
+        return List.of(
+                Option.number("keys", "the number of rows", 100, 1),
+                KeyDistribution.OPTION,
+                Settling.option("an index that may lag; with 0, the index must always agree with the table", 0));
+    }
+
+    @Override
+    public void requireConsistent(Options options) {
+        KeyDistribution.keys(options);
+    }
+
+    @Override
+    public boolean runsOn(SystemUnderTest system) {
+        return system instanceof Transactions.Offered offered && offered.offersIndex();
+    }
+
+    @Override
+    public Transactions open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
+        return ((Transactions.Offered) system).transactions(node, options, timeout);
+    }
+
+    @Override
+    public void warmUp(Transactions transactions) throws Exception {
+        transactions.transact(transaction -> transaction.rowsByValue(0, 1));
+    }
+
+    @Override
+    public boolean canBeRouted(Options options) {
+        return true;
+    }
+
+    @Override
+    public Generator operations(Shape shape, Options options) {
+        KeyDistribution distribution = KeyDistribution.of(options);
+        int keys = KeyDistribution.keys(options);
+        return repeat(turn -> {
+            long key = distribution.choose(turn, keys, 0);
+            long value = turn.dice().below(VALUES);
+            long from = value - value % VALUES_COMPARED;
+            return switch (turn.dice().below(5)) {
+                case 0 -> new Operation(COMPARE, List.of(from, from + VALUES_COMPARED));
+                case 1 -> new Operation("delete", key);
+                default -> new Operation("write", List.of(key, value));
+            };
+        });
+    }
+
+    @Override
+    public Generator finalOperations(Shape shape, Options options) {
+        return Settling.onEachNode(
+                shape, Settling.await(new Operation(COMPARE, List.of(0L, (long) VALUES)), Index::agrees, options));
+    }
+
+    /** Whether the result has the same rows twice. A client program may return them in any order. */
+    private static boolean agrees(@Nullable Object result) {
+        return result instanceof Map<?, ?> sides
+                && sides.values().stream()
+                                .map(side ->
+                                        side instanceof List<?> rows ? List.of(rows.size(), new HashSet<>(rows)) : side)
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    @Override
+    public Completion apply(Transactions transactions, Invocation invocation) throws Exception {
+        Object value = Objects.requireNonNull(invocation.value());
+        return Completion.ok(transactions.transact(transaction -> {
+            switch (invocation.function()) {
+                case "write" -> transaction.write(part(value, 0), part(value, 1));
+                case "delete" -> transaction.delete((Long) value);
+                case COMPARE -> {
+                    return compare(transaction, part(value, 0), part(value, 1));
+                }
+                default -> throw new IllegalArgumentException("no function " + invocation.function());
+            }
+            return value;
+        }));
+    }
+
+    private static long part(Object pair, int index) {
+        return (Long) ((List<?>) pair).get(index);
+    }
+
+    private static Map<Keyword, Object> compare(Transaction transaction, long from, long to) throws Exception {
+        Map<Keyword, Object> result = new LinkedHashMap<>();
+        result.put(INDEX, Rows.pairs(transaction.rowsByValue(from, to)));
+        List<Row> table = transaction.rowsByKey(0, Integer.MAX_VALUE).stream()
+                .filter(row -> from <= row.value() && row.value() < to)
+                .toList();
+        result.put(TABLE, Rows.pairs(table));
+        return result;
+    }
+
+    @Override
+    public List<Long> keys(String function, @Nullable Object argument) {
+        if (argument == null || function.equals(COMPARE)) {
+            return List.of();
+        }
+        return List.of(argument instanceof Long key ? key : part(argument, 0));
+    }
+
+    @Override
+    public Set<String> functions() {
+        return Set.of("write", "delete", COMPARE);
+    }
+
+    @Override
+    public Set<String> reads() {
+        return Set.of(COMPARE);
+    }
+
+    @Override
+    public Checker checker(Options options) {
+        return new IndexChecker(Settling.seconds(options));
+    }
+}
