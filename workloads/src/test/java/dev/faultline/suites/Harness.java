@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A harness in a process of its own, as a user starts it, so that it can be killed and interrupted. */
@@ -33,6 +34,11 @@ final class Harness {
 
     /** Starts {@code faultline} with these arguments, its results in a folder of the test's. */
     static Harness start(Path results, String... arguments) throws IOException {
+        return start(results, Map.of(), arguments);
+    }
+
+    /** The same, with further environment variables. */
+    static Harness start(Path results, Map<String, String> environment, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseParallelGC",
@@ -43,11 +49,11 @@ final class Harness {
         command.addAll(List.of(arguments));
         command.addAll(List.of("--results", results.toString()));
         Path output = Files.createTempFile(results, "output", ".txt");
-        Process process = new ProcessBuilder(Background.hearing(command))
+        ProcessBuilder builder = new ProcessBuilder(Background.hearing(command))
                 .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        return new Harness(process, output, results);
+                .redirectOutput(output.toFile());
+        builder.environment().putAll(environment);
+        return new Harness(builder.start(), output, results);
     }
 
     /** Starts and waits for the end. */
