@@ -1,5 +1,6 @@
 package dev.faultline.harness.image;
 
+import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.NodeRange;
@@ -34,4 +35,5 @@ record ImageSettings(
         Optional<Duration> slowAfter,
         Duration waitTimeout,
         List<Action> actions,
-        Optional<BackupCommands> backup) {}
+        Optional<BackupCommands> backup,
+        Optional<ProviderSource> provider) {}

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.GuestCheck;
@@ -25,6 +26,7 @@ import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -80,6 +82,11 @@ final class ImageSystem
     @Override
     public Optional<Origin> origin() {
         return settings.origin();
+    }
+
+    @Override
+    public Optional<ProviderSource> ownProvider() {
+        return settings.provider();
     }
 
     @Override
@@ -213,6 +220,9 @@ final class ImageSystem
 
     @Override
     public Optional<Process> process(Node node) {
+        if (hosts.get(node) instanceof ManagedProcesses managed) {
+            return managed.process(node);
+        }
         if (!settings.processOne()) {
             return GuestProcesses.first(node);
         }

@@ -3,6 +3,7 @@ package dev.faultline.harness.image;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.Topology.Member;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.option.Option;
@@ -62,6 +63,7 @@ public final class Systems {
     private Supplier<List<String>> images = List::of;
     private @Nullable Before before;
     private @Nullable Origin origin;
+    private @Nullable ProviderSource provider;
     private @Nullable IntUnaryOperator quorum;
     private @Nullable Duration startsWithin;
     private @Nullable Duration restartsWithin;
@@ -301,7 +303,7 @@ public final class Systems {
 
     private boolean describesWholeSystem() {
         return processOne
-                || Stream.of(once, backup, before, origin, startsWithin, restartsWithin, slowAfter)
+                || Stream.of(once, backup, before, origin, provider, startsWithin, restartsWithin, slowAfter)
                         .anyMatch(Objects::nonNull)
                 || !(clients.isEmpty() && actions.isEmpty() && options.isEmpty() && groups.isBlank());
     }
@@ -341,6 +343,12 @@ public final class Systems {
     /** The file that describes the system. */
     public Systems origin(Origin newOrigin) {
         origin = newOrigin;
+        return this;
+    }
+
+    /** The only provider that the system runs on. Its clusters must be able to run container images. */
+    public Systems provider(ProviderSource source) {
+        provider = source;
         return this;
     }
 
@@ -400,7 +408,8 @@ public final class Systems {
                 Optional.ofNullable(slowAfter),
                 waitTimeout,
                 List.copyOf(actions.values()),
-                Optional.ofNullable(backup)));
+                Optional.ofNullable(backup),
+                Optional.ofNullable(provider)));
         List<Class<?>> abilities = new ArrayList<>(List.of(KeepsLog.class));
         if (!processOne) {
             abilities.addAll(List.of(Killable.class, Stoppable.class, Pausable.class, HasClock.class));

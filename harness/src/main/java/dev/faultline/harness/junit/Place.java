@@ -25,7 +25,8 @@ record Place(ProviderSource source, SystemUnderTest system, Map<String, String> 
             return new Place(provider.source(hosts), provider.system(system, hosts), hosts);
         }
         String name = suite.provider().isEmpty() ? system.providers().get(0) : suite.provider();
-        ProviderSource source = Runs.source(name);
+        ProviderSource source =
+                system.ownProvider().filter(own -> own.name().equals(name)).orElseGet(() -> Runs.source(name));
         system.requireRunsOn(source);
         return new Place(source, system, hosts);
     }

@@ -93,7 +93,12 @@ public interface SystemUnderTest {
      * {@link #needs} runs on these providers only.
      */
     default List<String> providers() {
-        return List.of("docker");
+        return List.of(ownProvider().map(ProviderSource::name).orElse("docker"));
+    }
+
+    /** The only provider that it runs on, for a system that was described together with the place where it runs. */
+    default Optional<ProviderSource> ownProvider() {
+        return Optional.empty();
     }
 
     /**
@@ -102,7 +107,7 @@ public interface SystemUnderTest {
      * @throws IllegalArgumentException with a one-line message if it cannot
      */
     default void requireRunsOn(ProviderSource provider) {
-        if (providers().contains(provider.name()) || !goesByNeeds()) {
+        if (providers().contains(provider.name()) || ownProvider().isPresent() || !goesByNeeds()) {
             requireRunsOn(provider.name());
             return;
         }

@@ -29,6 +29,7 @@ final class OptionGroups {
         Login of --client: --tls-ca --tls-cert --tls-key --tls-name --user --password-from --token-from
         Existing hosts: --hosts --ssh-user --ssh-key --ssh-port --ssh-known-hosts
         Existing hosts: --host-unit --host-start --host-process --host-data
+        Kubernetes: --context --kubeconfig --namespace --values --settings --tools-image --allow
         Metrics and alerts: --scrape --scrape-interval --prometheus --plot --alert-rules
         Backup drill: --backup-at
         Output: --results --junit --summary --json --capture --leave-running --dry-run

@@ -110,7 +110,7 @@ record ComposeFile(
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "").replaceFirst("^[_-]+", "");
     }
 
-    private static Map<String, Service> services(Setting top, Project project) {
+    static Map<String, Service> services(Setting top, Project project) {
         Setting all = top.need("services");
         Set<String> profiles = Stream.of(
                         project.variables().getOrDefault("COMPOSE_PROFILES", "").split(","))

@@ -94,7 +94,7 @@ public final class ComposeSystem {
         Optional<Certificates> certificates = trial.certificates().map(settings -> new Certificates(settings, places));
         StartOrder order = new StartOrder(file, trial, places, certificates);
         Function<Node, Guest> guests = node -> new OnNode(places.on(node), node, certificates);
-        Systems systems = Systems.of(file.project().name(), guests)
+        Systems systems = builder(file.project().name(), trial, guests)
                 .members(places::member)
                 .nodes(places.range())
                 .hosts(places::host)
@@ -102,23 +102,29 @@ public final class ComposeSystem {
                 .before(order)
                 .check(order.check())
                 .once(order)
-                .options(trial.options().toArray(Option[]::new))
-                .client(trial.client().offered(), trial.client().services().toArray(Class<?>[]::new))
                 .origin(new Origin(
                         sources.word(),
                         PlainYaml.of(secrets.masked()),
                         variables,
                         MonitoringSetting.of(file.top().need(ComposeFile.SECTION))));
+        certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
+        backup(file, trial).ifPresent(systems::backup);
+        return new Described(systems.build(), file.missing());
+    }
+
+    /** A builder with those settings of the section that do not depend on what runs the containers. */
+    static Systems builder(String name, Trial trial, Function<Node, Guest> guests) {
+        Systems systems = Systems.of(name, guests)
+                .options(trial.options().toArray(Option[]::new))
+                .client(trial.client().offered(), trial.client().services().toArray(Class<?>[]::new));
         if (trial.entry().isEmpty()) { // they use the client's protocol, which other nodes need not speak
             trial.client().actions().forEach(systems::action);
         }
         trial.actions().forEach(systems::action);
-        certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         trial.limits().start().ifPresent(systems::startsWithin);
         trial.limits().restart().ifPresent(systems::restartsWithin);
         trial.limits().slow().ifPresent(systems::slowAfter);
         trial.entry().ifPresent(systems::entry);
-        backup(file, trial).ifPresent(systems::backup);
         for (Group group : trial.groups()) {
             if (trial.grouped()) {
                 List<String> services = List.copyOf(group.ports().keySet());
@@ -127,7 +133,7 @@ public final class ComposeSystem {
                 group.describe(systems);
             }
         }
-        return new Described(systems.build(), file.missing());
+        return systems;
     }
 
     private static Optional<BackupCommands> backup(ComposeFile file, Trial trial) {

@@ -45,7 +45,12 @@ final class FileSecrets {
     }
 
     static FileSecrets of(ComposeFile file, Sources sources) {
-        FileSecrets found = new FileSecrets(file, written(file, sources));
+        return of(file, written(file, sources));
+    }
+
+    /** @param written the file before its variables were filled in, if that is known */
+    static FileSecrets of(ComposeFile file, Optional<Setting> written) {
+        FileSecrets found = new FileSecrets(file, written);
         found.names.add(file.project().name());
         for (Service service : file.services().values()) {
             found.names.add(service.name());

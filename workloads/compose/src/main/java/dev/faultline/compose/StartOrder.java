@@ -143,6 +143,11 @@ final class StartOrder implements Before, Once {
             awaitEnd(once.service().get(), cluster);
             return;
         }
+        runCommand(once, cluster, places, trial);
+    }
+
+    /** Runs a step's command on the first of its nodes. */
+    static void runCommand(OnceUp once, Cluster cluster, Places places, Trial trial) {
         Node first = cluster.nodes().stream()
                 .filter(node -> once.among().contains(places.on(node)))
                 .findFirst()

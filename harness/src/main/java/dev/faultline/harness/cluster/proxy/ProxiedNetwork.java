@@ -10,6 +10,7 @@ import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.ConnectionResets;
+import dev.faultline.harness.net.internal.Detours;
 import dev.faultline.harness.net.internal.PortFirewall;
 import dev.faultline.harness.net.internal.ProxyRoutes;
 import dev.faultline.harness.time.Clock;
@@ -42,7 +43,8 @@ import java.util.stream.Stream;
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
-public final class ProxiedNetwork extends ProbedNetwork implements ConnectionResets, PortFirewall, ProxyRoutes {
+public final class ProxiedNetwork extends ProbedNetwork
+        implements ConnectionResets, PortFirewall, ProxyRoutes, Detours.Source {
     /**
      * The id of Toxiproxy's user: what it sends is not led to it again. Neither distributions nor makers of images give it to anybody.
      */
@@ -57,6 +59,7 @@ public final class ProxiedNetwork extends ProbedNetwork implements ConnectionRes
     private static final List<String> ALL_PACKETS = List.of("");
 
     private final Function<Node, ProxiedNode> proxied;
+    private volatile Detours detours = Detours.NONE;
 
     private ProxiedNetwork(Function<Node, ProxiedNode> proxied, Clock clock) {
         super(clock);
@@ -115,6 +118,43 @@ public final class ProxiedNetwork extends ProbedNetwork implements ConnectionRes
         nodes.add(joined);
     }
 
+    /**
+     * Replaces the nodes of these names by new hosts, which have other addresses. The faults that are active at the other nodes
+     * then apply to the new addresses. Fingerprints change.
+     */
+    public synchronized void replace(List<Node> successors) {
+        Map<String, Node> byOldAddress = new HashMap<>();
+        successors.forEach(successor -> byOldAddress.put(node(successor.name()).address(), successor));
+        List<ProxiedNode> others = new ArrayList<>(nodes);
+        List<ProxiedNode> fresh = successors.stream().map(proxied).toList();
+        for (ProxiedNode successor : fresh) {
+            others.remove(node(successor.name()));
+            nodes.set(nodes.indexOf(node(successor.name())), successor);
+        }
+        AllAtOnce.each(others, node -> node.movePeers(byOldAddress));
+        AllAtOnce.each(
+                fresh,
+                node -> node.install(nodes.stream()
+                        .filter(peer -> peer != node)
+                        .map(ProxiedNode::node)
+                        .toList()));
+    }
+
+    /** Resets the connections between nodes that are older than the proxies, so that the system opens them again. */
+    public void resetBypasses() {
+        AllAtOnce.each(nodes, ProxiedNode::resetBypasses);
+    }
+
+    /** Makes faults and proofs take these other ways between nodes into account. */
+    public void useDetours(Detours ways) {
+        detours = ways;
+    }
+
+    @Override
+    public Detours detours() {
+        return detours;
+    }
+
     @Override
     public List<Route> routes(String node) {
         return node(node).specs().stream()
@@ -133,11 +173,13 @@ public final class ProxiedNetwork extends ProbedNetwork implements ConnectionRes
     @Override
     public void cut(Set<Link> links) {
         atBothEnds(links, ALL_PACKETS, ProxiedNode::cut);
+        detours.cut(links);
     }
 
     @Override
     public void mend(Set<Link> links) {
         atBothEnds(links, ALL_PACKETS, ProxiedNode::mend);
+        detours.mend(links);
     }
 
     @Override
@@ -273,6 +315,7 @@ public final class ProxiedNetwork extends ProbedNetwork implements ConnectionRes
     @Override
     public void healAll() {
         AllAtOnce.each(nodes, ProxiedNode::heal);
+        detours.mendAll();
     }
 
     @Override
@@ -322,14 +365,14 @@ public final class ProxiedNetwork extends ProbedNetwork implements ConnectionRes
 
     @Override
     public List<String> bypasses(Set<Link> links) {
-        return AllAtOnce.map(
+        List<String> lines = new ArrayList<>(detours.bypasses(links));
+        AllAtOnce.map(
                         endsOf(links),
                         node -> node.bypasses(peersOf(node, links)).stream()
                                 .map(socket -> node.name() + ": " + socket + " passes no proxy")
                                 .toList())
-                .stream()
-                .flatMap(List::stream)
-                .toList();
+                .forEach(lines::addAll);
+        return lines;
     }
 
     /** A link's bytes travel on connections that either end opened: so both ways count, whatever the link's direction. */

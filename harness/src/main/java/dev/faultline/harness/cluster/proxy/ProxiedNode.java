@@ -17,9 +17,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One node with its rules, its proxies and its probe. */
@@ -105,6 +108,47 @@ final class ProxiedNode {
             probe.addPeer(peer.address());
             return peer;
         });
+    }
+
+    /** Points the proxies, the probe and the active faults at the hosts that have replaced some peers. */
+    synchronized void movePeers(Map<String, Node> byOldAddress) {
+        UnaryOperator<String> moved = address ->
+                byOldAddress.containsKey(address) ? byOldAddress.get(address).address() : address;
+        Chains old = chains();
+        List<Rules.Drop> drops = old.drops().keySet().stream()
+                .filter(drop -> byOldAddress.containsKey(drop.peer()))
+                .toList();
+        change(drops, Rules::mend);
+        change(
+                drops.stream()
+                        .map(drop -> new Rules.Drop(drop.outgoing(), moved.apply(drop.peer()), drop.match()))
+                        .toList(),
+                Rules::cut);
+        restore(Rules.losses(old.losses().stream()
+                .map(loss -> new Rules.Loss(moved.apply(loss.peer()), loss.probability()))
+                .toList()));
+        for (Node peer : byOldAddress.values()) {
+            plan.movePeer(peer.name(), peer.address());
+            plan.toPeer(peer.name()).forEach(spec -> proxies.reroute(spec.name(), spec.address() + ":" + spec.port()));
+            onNode(() -> {
+                probe.addPeer(peer.address());
+                return peer;
+            });
+        }
+        restore(Rules.onlyRedirects(plan.specs(), gateway));
+    }
+
+    /** Resets the connections to peers that pass no proxy. */
+    void resetBypasses() {
+        List<ProxyPlan.Spec> toPeers =
+                plan.specs().stream().filter(spec -> !spec.forClients()).toList();
+        String filter = Sockets.bypasses(sockets(), toPeers).stream()
+                .map(socket -> "( sport = :%d and dst %s:%d )"
+                        .formatted(socket.localPort(), socket.remote(), socket.remotePort()))
+                .collect(Collectors.joining(" or "));
+        if (!filter.isEmpty()) {
+            orThrow("ss -K", onNode(() -> node.shell().exec("ss", "-K", "-tnH", filter)));
+        }
     }
 
     /** Cuts what is not yet cut. Read back first, so that a rule is never there twice and its counter runs on. */

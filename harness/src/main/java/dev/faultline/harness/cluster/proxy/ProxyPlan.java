@@ -101,6 +101,12 @@ final class ProxyPlan {
         return added;
     }
 
+    /** Makes the proxies to a peer lead to its new address. */
+    void movePeer(String peer, String address) {
+        specs.replaceAll(spec ->
+                peer.equals(spec.peer()) ? new Spec(spec.name(), spec.listen(), spec.port(), address, peer) : spec);
+    }
+
     private int nextListen() {
         while (systemPorts.contains(listen)) {
             listen++;

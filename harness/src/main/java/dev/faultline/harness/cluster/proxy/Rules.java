@@ -56,7 +56,16 @@ final class Rules {
 
     /** Leads to each of these proxies what it is to carry; clients are who comes from {@code gateway}. */
     static String redirects(Collection<ProxyPlan.Spec> specs, String gateway) {
-        StringBuilder text = new StringBuilder("*nat\n");
+        return redirects("", specs, gateway);
+    }
+
+    /** As {@link #redirects}, instead of those that a node has. */
+    static String onlyRedirects(Collection<ProxyPlan.Spec> specs, String gateway) {
+        return redirects("-F " + PEERS + "\n-F " + CLIENTS + "\n", specs, gateway);
+    }
+
+    private static String redirects(String first, Collection<ProxyPlan.Spec> specs, String gateway) {
+        StringBuilder text = new StringBuilder("*nat\n").append(first);
         for (ProxyPlan.Spec spec : specs) {
             text.append(
                     spec.forClients()

@@ -1,5 +1,6 @@
 package dev.faultline.harness.cluster.ssh;
 
+import com.jcraft.jsch.ChannelDirectTCPIP;
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.ChannelSftp;
 import com.jcraft.jsch.SftpException;
@@ -11,7 +12,10 @@ import dev.faultline.harness.internal.ShellQuoting;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,6 +103,22 @@ public final class SshShell implements Shell, AutoCloseable {
     /** The port of this machine's loopback that leads to a port of the host's, for as long as this shell is open. */
     public int forward(int port) {
         return connection.forward(port);
+    }
+
+    /**
+     * Connects an accepted socket to an address that the host reaches, and returns at once. The socket is closed when that connection
+     * fails or ends.
+     */
+    public void relay(Socket socket, InetSocketAddress to) throws IOException {
+        InputStream in = socket.getInputStream();
+        OutputStream out = socket.getOutputStream();
+        SshConnection.Setup<ChannelDirectTCPIP> setup = channel -> {
+            channel.setHost(to.getHostString());
+            channel.setPort(to.getPort());
+            channel.setInputStream(in);
+            channel.setOutputStream(out);
+        };
+        connection.open("direct-tcpip", ChannelDirectTCPIP.class, setup, Duration.ZERO);
     }
 
     /**

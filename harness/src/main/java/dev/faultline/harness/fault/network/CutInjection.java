@@ -44,6 +44,7 @@ final class CutInjection implements Injection {
     private final Traffic before;
     private final long stood;
     private Set<Link> released;
+    private DetourProof detours = DetourProof.NONE;
     private long healing;
     private long healed;
     private long dropped;
@@ -87,6 +88,7 @@ final class CutInjection implements Injection {
     @Override
     public void observe() {
         dropped = network.dropped(cut.links());
+        detours = DetourProof.take(field, cut.links(), stood);
         healing = field.clock().nanos();
     }
 
@@ -112,7 +114,7 @@ final class CutInjection implements Injection {
                 + crossed(before, blocked) + " before the fault, and " + crossed(after, released) + " after the heal)"
                 + (others.isEmpty() ? "" : "; " + kept + " crossed other links")
                 + "; the firewall dropped " + dropped + " packets";
-        return new Evidence(
+        return detours.addTo(new Evidence(
                 gone && restLives && dropped > 0,
                 stood,
                 healing,
@@ -122,7 +124,7 @@ final class CutInjection implements Injection {
                         "datagrams",
                         Datagrams.matrix(field.cluster().names(), before, during, after),
                         "droppedPackets",
-                        dropped));
+                        dropped)));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ final class PausedProcesses {
     }
 
     private Shell.Result signal(String signal, long pid) {
-        return node.shell().exec("kill", signal, Long.toString(pid));
+        return ManagedProcesses.signal(field.cluster(), node, pid, signal);
     }
 
     /** Fields 3, 14 and 15 of each thread's stat; the command's name before them may hold blanks, so it is cut off first. */

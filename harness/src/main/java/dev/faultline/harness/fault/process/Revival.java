@@ -8,6 +8,7 @@ import dev.faultline.harness.system.KillsAllProcesses;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.Collection;
@@ -44,7 +45,8 @@ public final class Revival {
         if (signal.equals("-KILL") && field.system() instanceof KillsAllProcesses system) {
             system.killAll(node);
         } else {
-            node.shell().exec("kill", signal, Long.toString(process.pid())).orThrow();
+            ManagedProcesses.signal(field.cluster(), node, process.pid(), signal)
+                    .orThrow();
         }
     }
 

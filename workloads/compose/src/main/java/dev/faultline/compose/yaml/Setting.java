@@ -255,6 +255,11 @@ public final class Setting {
         return new Setting(piece.holding(entries), name, path);
     }
 
+    /** A file that has only this, under that name. */
+    public Setting under(String key) {
+        return top(piece.holding(new LinkedHashMap<>(Map.of(key, piece))));
+    }
+
     /** Without the setting of that name. */
     public Setting without(String unwanted) {
         Map<String, Piece> rest = new LinkedHashMap<>(Objects.requireNonNull(piece.entries()));

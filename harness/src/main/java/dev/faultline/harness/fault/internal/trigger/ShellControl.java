@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.NodeLogs;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ final class ShellControl implements NodeControl, AutoCloseable {
 
     /** Makes {@link #freeze} possible on the cluster's nodes. */
     void prepareFreezing(Timers timers) {
+        if (field.cluster() instanceof ManagedProcesses) {
+            return; // the freezer's signals do not reach process 1 of a container
+        }
         field.cluster().each(field.cluster().nodes(), node -> {
             Freezer freezer = new Freezer(field.system(), node);
             freezers.put(node.name(), freezer);

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --classpath}, of all commands that know systems and workloads by name. */
@@ -54,7 +55,12 @@ public final class ClassPathOption {
 
     /** Where the system runs unless {@code --provider} is given. */
     public ProviderSource defaultProvider(SystemUnderTest system) {
-        return provider(system.providers().get(0));
+        return system.ownProvider().orElseGet(() -> provider(system.providers().get(0)));
+    }
+
+    /** The provider of that name for this system, or its default provider. */
+    public ProviderSource provider(SystemUnderTest system, @Nullable String name) {
+        return name == null || name.equals(system.providers().get(0)) ? defaultProvider(system) : provider(name);
     }
 
     /**

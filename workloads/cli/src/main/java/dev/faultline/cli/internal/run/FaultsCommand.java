@@ -71,6 +71,9 @@ public final class FaultsCommand implements Callable<Integer> {
     @Mixin
     ClassPathOption classPath = new ClassPathOption();
 
+    @Mixin
+    KubernetesOptions kubernetes = new KubernetesOptions();
+
     @Option(
             names = "--faults",
             defaultValue = "",
@@ -191,7 +194,7 @@ public final class FaultsCommand implements Callable<Integer> {
     }
 
     private Test test(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
-        SystemUnderTest resolved = classPath.system(system);
+        SystemUnderTest resolved = kubernetes.system(system, null, classPath).orElseGet(() -> classPath.system(system));
         TestBuilder builder = builder(resolved, lacking)
                 .faults(faults.equals("all") ? List.of() : Words.list(faults))
                 .eachFaultOnce();
@@ -213,6 +216,7 @@ public final class FaultsCommand implements Callable<Integer> {
                 .orElseThrow(() -> new IllegalArgumentException("--system: no workload runs on " + system));
         TestBuilder builder = new TestBuilder(resolved, workload)
                 .provider(source.name(), source::injects, source.choosesLatency())
+                .where(kubernetes.words(true))
                 .lacking(lacking)
                 .calledAs(Places.program(), classPath.fromAnywhere());
         options.forEach(builder::option);

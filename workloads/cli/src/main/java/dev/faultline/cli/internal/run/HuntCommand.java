@@ -18,6 +18,7 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.Guarantees;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.Scope;
+import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import dev.faultline.sim.SimulationSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -164,6 +165,9 @@ public final class HuntCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
+    KubernetesOptions kubernetes = new KubernetesOptions();
+
+    @Mixin
     ResultsOption results = new ResultsOption();
 
     @Mixin
@@ -179,13 +183,18 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     private int hunt(Consumer<TestCase> cases) throws InterruptedException {
-        SystemUnderTest resolved = classPath.system(system);
-        ProviderSource source = provider == null ? classPath.defaultProvider(resolved) : classPath.provider(provider);
+        SystemUnderTest resolved =
+                kubernetes.system(system, provider, classPath).orElseGet(() -> classPath.system(system));
+        ProviderSource source = classPath.provider(resolved, provider);
         if (source.name().equals("ssh")) {
             throw new IllegalArgumentException("--provider: hunt runs on docker or sim, not on existing hosts");
         }
         resolved.requireRunsOn(source);
         boolean simulated = source instanceof SimulationSource;
+        if (source instanceof KubernetesSource pods && pods.choice().namespace().isPresent()) {
+            throw new IllegalArgumentException(
+                    "--namespace: hunt needs a new system for each round; give it manifests or a chart");
+        }
         Hunt.Limits limits = limits(simulated);
         Duration shrinking =
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
@@ -210,9 +219,11 @@ public final class HuntCommand implements Callable<Integer> {
 
     /** The command line takes precedence over the Compose file. */
     private Scope scope(SystemUnderTest resolved, ProviderSource source) {
-        StatedGuarantees stated = DescribedSystems.isFile(system)
-                ? ComposeSystem.guarantees(Path.of(system), system, System.getenv())
-                : StatedGuarantees.NONE;
+        StatedGuarantees stated = source instanceof KubernetesSource pods
+                ? pods.guarantees()
+                : DescribedSystems.isFile(system)
+                        ? ComposeSystem.guarantees(Path.of(system), system, System.getenv())
+                        : StatedGuarantees.NONE;
         Map<String, String> all = new TreeMap<>(stated.options());
         all.putAll(options);
         Guarantees guarantees = new Guarantees(
@@ -248,6 +259,7 @@ public final class HuntCommand implements Callable<Integer> {
     private List<String> commonArguments(ProviderSource source) {
         List<String> arguments = new ArrayList<>(List.of("--system", system, "--provider", source.name()));
         arguments.addAll(List.of("--recovery-time", recoveryTime, "--classpath", classPath.given));
+        arguments.addAll(kubernetes.words(false));
         if (image != null) {
             arguments.addAll(List.of("--image", image));
         }

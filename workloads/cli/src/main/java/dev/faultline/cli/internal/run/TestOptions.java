@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -57,13 +58,17 @@ public final class TestOptions {
     @CommandLine.Option(
             names = "--provider",
             paramLabel = "NAME",
-            description = "Where the nodes run: docker (containers), sim (simulated in this JVM, on virtual time)"
-                    + " or ssh (see --hosts). Default: the first provider that the system supports.")
+            description =
+                    "Where the nodes run: docker (containers), sim (simulated in this JVM, on virtual time),"
+                            + " ssh (see --hosts) or kubernetes (see --context). Default: the first provider that the system supports.")
     @Nullable
     String provider;
 
     @CommandLine.Mixin
     HostOptions hosts = new HostOptions();
+
+    @CommandLine.Mixin
+    KubernetesOptions kubernetes = new KubernetesOptions();
 
     @CommandLine.Option(
             names = "--nodes",
@@ -270,14 +275,14 @@ public final class TestOptions {
         if (resolvedSystem instanceof UrlSystem running) {
             return hosts.on(running.source());
         }
-        String name = provider == null ? resolvedSystem.providers().get(0) : provider;
-        ProviderSource source = classPath.provider(name);
+        ProviderSource source = classPath.provider(resolvedSystem, provider);
         resolvedSystem.requireRunsOn(source);
         return hosts.on(source);
     }
 
     private SystemUnderTest system() {
         return client.system(schedule != null, faults)
+                .or(() -> kubernetes.system(system, provider, classPath))
                 .orElseGet(() -> hosts.of(classPath.system(system, variables), provider));
     }
 
@@ -303,7 +308,8 @@ public final class TestOptions {
         ProviderSource source = source();
         TestBuilder test = new TestBuilder(resolvedSystem, resolvedWorkload)
                 .provider(source.name(), source::injects, source.choosesLatency())
-                .where(hosts.words())
+                .where(Stream.concat(hosts.words().stream(), kubernetes.words(true).stream())
+                        .toList())
                 .lacking(lacking)
                 .calledAs(Places.program(), classPath.fromAnywhere())
                 .rate(load.rate)

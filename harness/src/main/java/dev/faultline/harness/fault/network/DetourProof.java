@@ -1,0 +1,29 @@
+package dev.faultline.harness.fault.network;
+
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.net.Link;
+import dev.faultline.harness.net.internal.Detours;
+import java.util.Optional;
+import java.util.Set;
+
+/** The part of a packet filter's proof that concerns the {@link Detours} of its links. */
+record DetourProof(Optional<Detours.Finding> finding) {
+    static final DetourProof NONE = new DetourProof(Optional.empty());
+
+    /** Must be taken while the filter is active. */
+    static DetourProof take(Field field, Set<Link> links, long sinceNanos) {
+        return new DetourProof(Detours.of(field.cluster().network()).examine(links, sinceNanos));
+    }
+
+    Evidence addTo(Evidence direct) {
+        return finding.map(found -> new Evidence(
+                        direct.proved() && found.held(),
+                        direct.fromNanos(),
+                        direct.toNanos(),
+                        direct.method(),
+                        direct.summary() + "; " + found.summary(),
+                        direct.measurements()))
+                .orElse(direct);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.faultline.harness.net.internal;
+
+import dev.faultline.harness.net.Link;
+import dev.faultline.harness.net.Network;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The ways between nodes that do not lead to the nodes' own addresses, such as Kubernetes Services. The probes do not take them, so
+ * a proof has to ask whether the system could.
+ */
+public interface Detours {
+    /** Nodes reach each other only at their own addresses. */
+    Detours NONE = new Detours() {};
+
+    /** A network that may have detours. */
+    interface Source {
+        Detours detours();
+    }
+
+    /**
+     * Whether a packet filter on some links also held on their detours.
+     *
+     * @param summary what was observed, as a clause
+     */
+    record Finding(boolean held, String summary) {}
+
+    static Detours of(Network network) {
+        return network instanceof Source source ? source.detours() : NONE;
+    }
+
+    /** Blocks the detours of these links, as far as no other link shares them. */
+    default void cut(Set<Link> links) {}
+
+    default void mend(Set<Link> links) {}
+
+    default void mendAll() {}
+
+    /** Examines the links of a packet filter that has been active since that moment. Empty if they have no detours. */
+    default Optional<Finding> examine(Set<Link> links, long sinceNanos) {
+        return Optional.empty();
+    }
+
+    /** The detours of these links that the system uses, one line each. They pass no proxy. */
+    default List<String> bypasses(Set<Link> links) {
+        return List.of();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.words.CommandWords;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.KubernetesSystem;
+import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.system.Description;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code --provider kubernetes}: which cluster, and how the system gets there. */
+final class KubernetesOptions {
+    /** Each system is read once, because reading may run helm or ask the cluster. */
+    private static final Map<List<Object>, SystemUnderTest> READ = new ConcurrentHashMap<>();
+
+    @Option(
+            names = "--context",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description =
+                    "Runs the test on Kubernetes, in this context of the kubeconfig. --system then names a manifest, a"
+                            + " directory of manifests, a Helm chart, or a running statefulset/NAME or deployment/NAME.")
+    String context = "";
+
+    @Option(
+            names = "--kubeconfig",
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "The kubeconfig. Default: the file that kubectl reads.")
+    String kubeconfig = "";
+
+    @Option(
+            names = "--namespace",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description = "The namespace of the running workloads that --system names.")
+    String namespace = "";
+
+    @Option(
+            names = "--values",
+            defaultValue = "",
+            paramLabel = "FILE,...",
+            description = "Files with values for the Helm chart.")
+    String values = "";
+
+    @Option(
+            names = "--settings",
+            defaultValue = "",
+            paramLabel = "FILE",
+            description =
+                    "The file that says how clients reach the system. Default: faultline.yaml among the manifests,"
+                            + " or else the annotation faultline.dev/settings.")
+    String settings = "";
+
+    @Option(
+            names = "--tools-image",
+            defaultValue = "",
+            paramLabel = "NAME:TAG",
+            description = "The name under which the cluster pulls Faultline's tools image. Default: its name in the"
+                    + " local cluster.")
+    String toolsImage = "";
+
+    @Option(
+            names = "--allow",
+            defaultValue = "",
+            paramLabel = "WHAT,...",
+            description =
+                    "Lets the manifests have cluster-wide objects or objects in other-namespaces. Default: neither.")
+    String allowed = "";
+
+    /** The options that were given, with paths from the top of the project or from the working directory. */
+    private Map<String, String> given(boolean fromTop) {
+        Map<String, String> given = new LinkedHashMap<>();
+        given.put("--context", context);
+        given.put("--kubeconfig", paths(kubeconfig, fromTop));
+        given.put("--namespace", namespace);
+        given.put("--values", paths(values, fromTop));
+        given.put("--settings", paths(settings, fromTop));
+        given.put("--tools-image", toolsImage);
+        given.put("--allow", allowed);
+        given.values().removeIf(String::isEmpty);
+        return given;
+    }
+
+    private static String paths(String list, boolean fromTop) {
+        return fromTop
+                ? Words.list(list).stream()
+                        .map(file -> Places.fromTop(Path.of(file)))
+                        .collect(Collectors.joining(","))
+                : list;
+    }
+
+    /**
+     * The system on Kubernetes, or empty if neither the provider nor one of these options asks for that.
+     *
+     * @throws IllegalArgumentException in one line that names the option or setting
+     */
+    Optional<SystemUnderTest> system(String name, @Nullable String provider, ClassPathOption classPath) {
+        if (!KubernetesSource.NAME.equals(provider)) {
+            Optional<String> option = given(false).keySet().stream().findFirst();
+            if (option.isEmpty()) {
+                return Optional.empty();
+            }
+            if (provider != null) {
+                throw new IllegalArgumentException(
+                        option.get() + ": applies only to --provider " + KubernetesSource.NAME + ", not " + provider);
+            }
+        }
+        classPath.load(); // the settings may need a driver from there
+        return Optional.of(READ.computeIfAbsent(List.of(name, given(false)), key -> read(name)));
+    }
+
+    private SystemUnderTest read(String name) {
+        KubernetesSystem system = KubernetesSystem.of(name)
+                .calledAs(Description.namesRunning(name) ? name : Places.fromTop(Path.of(name)));
+        nonEmpty(context).ifPresent(system::context);
+        nonEmpty(kubeconfig).map(Path::of).ifPresent(system::kubeconfig);
+        nonEmpty(namespace).ifPresent(system::namespace);
+        nonEmpty(settings).map(Path::of).ifPresent(system::settings);
+        nonEmpty(toolsImage).ifPresent(system::toolsImage);
+        Words.list(values).forEach(file -> system.values(Path.of(file)));
+        Words.list(allowed).forEach(system::allow);
+        return system.build();
+    }
+
+    private static Optional<String> nonEmpty(String value) {
+        return Optional.of(value).filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * The options as a command gives them.
+     *
+     * @param fromTop whether that command runs at the top of the project, instead of in the working directory
+     */
+    List<String> words(boolean fromTop) {
+        CommandWords words = new CommandWords();
+        given(fromTop).forEach(words::add);
+        return words.words();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.faultline.compose;
+
+import dev.faultline.compose.internal.BackupSetting;
+import dev.faultline.compose.internal.MonitoringSetting;
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.internal.StatedGuarantees;
+import dev.faultline.compose.yaml.Project;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.compose.yaml.Variables;
+import dev.faultline.compose.yaml.YamlFile;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.image.Once;
+import dev.faultline.harness.image.Systems;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.system.NodeRange;
+import dev.faultline.harness.system.Origin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * The settings of {@code x-faultline}, applied to services that no Compose file describes, such as those of Kubernetes manifests.
+ *
+ * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
+ */
+public final class ForeignServices {
+    /** These settings need containers that Faultline itself creates. */
+    private static final List<String> UNSUPPORTED =
+            List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY);
+
+    private final ComposeFile file;
+    private final FileSecrets secrets;
+    private final Trial trial;
+    private final Places places;
+    private final List<Topology.Member> members = new ArrayList<>();
+
+    /**
+     * What the settings need to know of a service.
+     *
+     * @param replicas the names of its replicas in reports
+     * @param ports the TCP ports that it declares
+     */
+    public record Outline(String name, String image, List<String> replicas, List<Integer> ports) {}
+
+    /**
+     * Checks the settings.
+     *
+     * @param section what a Compose file has under {@code x-faultline}
+     * @throws IllegalArgumentException with a one-line message that names the file, line, setting and allowed values
+     */
+    public ForeignServices(Setting section, List<Outline> outlines) {
+        UNSUPPORTED.forEach(key -> section.get(key).ifPresent(setting -> {
+            throw setting.wrong("is supported only in Compose files");
+        }));
+        Project project = section.project();
+        Setting top = section.under(ComposeFile.SECTION).withFile(services(outlines, project));
+        file = new ComposeFile(project, top, ComposeFile.services(top, project), Set.of(), Set.of());
+        secrets = FileSecrets.of(file, Optional.empty());
+        trial = Trial.of(file, secrets);
+        if (trial.once().stream().anyMatch(step -> step.service().isPresent())) {
+            throw section.wrong("once must be a command here, not a service");
+        }
+        if (trial.client().offered() instanceof TakesOperations) {
+            project.variables().forEach(Secrets::addSetting); // a client program inherits them, and may print them
+        }
+        places = new Places(project.name(), trial.nodes(), trial.ports());
+        outlines.stream()
+                .filter(outline -> trial.nodes().stream().map(Service::name).anyMatch(outline.name()::equals))
+                .flatMap(outline -> outline.replicas().stream())
+                .forEach(name -> {
+                    Topology.Member place = places.member("n" + (members.size() + 1));
+                    members.add(new Topology.Member(place.node(), name, place.service(), null, place.ports()));
+                });
+    }
+
+    /** Reads settings from the text of a file, where they may also stand under {@code x-faultline}. */
+    public static Setting parse(String text, String name, Project project) {
+        Setting top = YamlFile.parse(text, name, project, new Variables(project.variables()));
+        return top.get(ComposeFile.SECTION).orElse(top);
+    }
+
+    private static Setting services(List<Outline> outlines, Project project) {
+        Map<String, Object> services = new LinkedHashMap<>();
+        outlines.forEach(outline -> services.put(
+                outline.name(),
+                Map.of("image", outline.image(), "scale", outline.replicas().size(), "expose", outline.ports())));
+        return YamlFile.parse(PlainYaml.of(Map.of("services", services)), project.name(), project, text -> text);
+    }
+
+    /** The replicas that are nodes. */
+    public List<Topology.Member> members() {
+        return List.copyOf(members);
+    }
+
+    public Optional<Duration> startsWithin() {
+        return trial.limits().start();
+    }
+
+    public StatedGuarantees guarantees() {
+        return StatedGuarantees.of(file.top().need(ComposeFile.SECTION));
+    }
+
+    /**
+     * A builder that lacks only the provider.
+     *
+     * @param word the system's name on the command line
+     */
+    public Systems builder(String word) {
+        int count = members.size();
+        Systems systems = ComposeSystem.builder(
+                        file.project().name(),
+                        trial,
+                        node -> () -> places.on(node).at().need("image").text())
+                .members(node -> members.get((Integer.parseInt(node.substring(1)) - 1) % count))
+                .nodes(new NodeRange(count, count, count))
+                .origin(new Origin(word, PlainYaml.of(secrets.masked())));
+        return trial.once().isEmpty() ? systems : systems.once(steps());
+    }
+
+    /** A failed step is tried again, but not the steps before it. */
+    private Once steps() {
+        Map<Cluster, Integer> done = Collections.synchronizedMap(new WeakHashMap<>());
+        return (cluster, options) -> IntStream.range(
+                        done.getOrDefault(cluster, 0), trial.once().size())
+                .forEach(step -> {
+                    StartOrder.runCommand(trial.once().get(step), cluster, places, trial);
+                    done.put(cluster, step + 1);
+                });
+    }
+}

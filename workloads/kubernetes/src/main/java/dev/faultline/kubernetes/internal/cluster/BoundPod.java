@@ -1,0 +1,256 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.ShellException;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.system.Processes;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Await;
+import dev.faultline.kubernetes.internal.safety.Undo;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One pod of the system for as long as it exists, with the tools that were added to it. */
+final class BoundPod implements AutoCloseable {
+    /** No image can have this name, so the kubelet cannot start a container that is given it. */
+    private static final String NO_IMAGE = "HELD-DOWN-BY-FAULTLINE";
+
+    private static final Logger LOG = LoggerFactory.getLogger(BoundPod.class);
+    private static final Duration TO_END = Duration.ofSeconds(15);
+    private static final Duration PACE = Duration.ofMillis(20);
+
+    private final Site site;
+    private final Pod pod;
+    private final String container;
+    private @Nullable Tools network;
+    private ClockOffset offset = new ClockOffset(0, 0);
+    private @Nullable Incarnation incarnation;
+    private @Nullable Undo release;
+
+    /** One start of the main container. */
+    private record Incarnation(String id, Tools tools, Optional<SystemUnderTest.Process> process) {}
+
+    /** @param container the one that runs the system */
+    BoundPod(Site site, Pod pod, String container) {
+        this.site = site;
+        this.pod = pod;
+        this.container = container;
+    }
+
+    /** Adds the tools for the network. Those for the processes follow when they are first needed. */
+    synchronized void equip(Ports ports) {
+        Duration limit = Tools.SILENCE.multipliedBy(2);
+        site.pods()
+                .await(
+                        limit,
+                        () -> now().filter(BoundPod::hasNoTools),
+                        () -> "the tools of another run are still active in the pod " + name());
+        network = Tools.forNetwork(site, pod, ports);
+        offset = ClockOffset.of(network.shell(), site.clock());
+    }
+
+    private static boolean hasNoTools(Pod pod) {
+        return pod.getStatus().getEphemeralContainerStatuses().stream()
+                .noneMatch(status -> status.getName().startsWith(Tools.PREFIX)
+                        && status.getState().getRunning() != null);
+    }
+
+    String name() {
+        return PodWatch.name(pod);
+    }
+
+    String uid() {
+        return pod.getMetadata().getUid();
+    }
+
+    String address() {
+        return pod.getStatus().getPodIP();
+    }
+
+    String machine() {
+        return pod.getSpec().getNodeName();
+    }
+
+    /** Empty if the pod is gone. */
+    Optional<Pod> now() {
+        return site.pods().now(pod);
+    }
+
+    synchronized ClockOffset offset() {
+        return offset;
+    }
+
+    private Optional<String> runningId() {
+        return now().flatMap(now -> PodWatch.runningId(now, container));
+    }
+
+    /** The shell beside the firewall rules, the proxy and the probe. */
+    synchronized Shell networkShell() {
+        return offset.correct(networkTools().shell());
+    }
+
+    /** The port on this machine that leads to the proxy's API, which listens only inside the pod. */
+    synchronized int proxyApi() {
+        return networkTools().shell().forward(ProxiedNetwork.API_PORT);
+    }
+
+    private Tools networkTools() {
+        if (network == null) {
+            throw new ShellException("Faultline may not add its tools to the pod " + name(), null);
+        }
+        return network;
+    }
+
+    /** A shell that sees the system's processes, if there are any. */
+    synchronized Shell shell() {
+        return incarnation()
+                .map(running -> offset.correct(running.tools().shell()))
+                .orElseGet(this::networkShell);
+    }
+
+    /** The main process. Without tools, its id and start time cannot be read, so the container's id stands for them. */
+    synchronized Optional<SystemUnderTest.Process> process() {
+        return network == null
+                ? runningId().map(id -> new SystemUnderTest.Process(1, Integer.toUnsignedLong(id.hashCode())))
+                : incarnation().flatMap(Incarnation::process);
+    }
+
+    /** A container of tools ends with the container whose processes it sees, so each start needs a new one. */
+    private Optional<Incarnation> incarnation() {
+        Optional<String> id = runningId();
+        if (id.isEmpty() || network == null) {
+            return Optional.empty();
+        }
+        if (incarnation == null || !incarnation.id().equals(id.get())) {
+            closeIncarnation();
+            try {
+                Tools tools = Tools.forProcesses(site, pod, container, id.get());
+                incarnation = new Incarnation(id.get(), tools, mainProcess(tools.shell()));
+            } catch (ProviderException | ShellException | KubernetesClientException e) {
+                if (!awaitEnd(id.get())) {
+                    throw new ShellException(name() + ": cannot reach its processes: " + e.getMessage(), e);
+                }
+            }
+        }
+        return Optional.ofNullable(incarnation);
+    }
+
+    private static Optional<SystemUnderTest.Process> mainProcess(Shell shell) {
+        return shell.exec("faultline-guest", "processes")
+                .orThrow()
+                .lines()
+                .flatMap(line -> Processes.stat(line).stream())
+                .map(Processes.Stat::process)
+                .min(Comparator.comparingLong(SystemUnderTest.Process::startTicks)
+                        .thenComparingLong(SystemUnderTest.Process::pid));
+    }
+
+    private boolean awaitEnd(String id) {
+        return Await.until(site.clock(), TO_END, PACE, () -> !runningId().equals(Optional.of(id)));
+    }
+
+    /** The kernel drops SIGSTOP and SIGKILL that a container sends to its own process 1, so a helper delivers them with ptrace. */
+    synchronized Shell.Result signal(long pid, String signal) {
+        String target = Long.toString(pid);
+        return switch (signal) {
+            case "-STOP" -> shell().exec("faultline-signal", "STOP", target);
+            case "-CONT" -> shell().exec("kill", signal, target);
+            case "-9", "-KILL" -> kill(target);
+            default -> {
+                // The kubelet stops a container whose image has changed as it always does: preStop hook, stop signal,
+                // grace period.
+                recordRelease();
+                Undo.image(pod, container, NO_IMAGE).apply(site.client());
+                yield new Shell.Result(0, "", "");
+            }
+        };
+    }
+
+    /** The process is stopped first, so that it cannot shut down gracefully when the kubelet sees the changed image. */
+    private Shell.Result kill(String pid) {
+        String id = runningId().orElse("");
+        Shell shell = shell();
+        recordRelease();
+        shell.exec("faultline-signal", "STOP", pid).orThrow();
+        Undo.image(pod, container, NO_IMAGE).apply(site.client());
+        try {
+            shell.exec("faultline-signal", "KILL", pid);
+        } catch (ShellException e) {
+            LOG.debug("the shell in {} ended with the killed container", name(), e);
+        }
+        awaitEnd(id);
+        Optional<Integer> exit = now().flatMap(now -> PodWatch.status(now, container))
+                .map(status -> status.getState().getTerminated() != null
+                        ? status.getState().getTerminated()
+                        : status.getLastState().getTerminated())
+                .filter(ended -> String.valueOf(ended.getContainerID()).endsWith(id))
+                .map(ended -> ended.getExitCode());
+        return exit.equals(Optional.of(137))
+                ? new Shell.Result(0, "", "")
+                : new Shell.Result(
+                        1,
+                        "",
+                        "the container of " + name() + " did not die of SIGKILL"
+                                + exit.map(code -> ", but exited with code " + code)
+                                        .orElse(""));
+    }
+
+    private void recordRelease() {
+        Pod now = now().orElseThrow(() -> new IllegalStateException("the pod " + name() + " is gone"));
+        Undo undo = Undo.image(now, container, respelled(now, container));
+        site.watchdog().record(undo);
+        release = undo;
+    }
+
+    /**
+     * Another name for the image that the container runs. The kubelet delays repeated restarts by up to minutes, but counts them for
+     * each name separately, and beside a digest the tag means nothing. Without a known digest, the name stays as it is.
+     */
+    static String respelled(Pod pod, String container) {
+        ContainerStatus status = PodWatch.status(pod, container).orElseThrow();
+        String id = status.getImageID().replaceFirst(".*://", "");
+        return id.contains("@")
+                ? id.replace("@", ":faultline-" + (status.getRestartCount() + 1) + "@")
+                : pod.getSpec().getContainers().stream()
+                        .filter(each -> each.getName().equals(container))
+                        .findFirst()
+                        .orElseThrow()
+                        .getImage();
+    }
+
+    /** Lets the kubelet start the container again, if a signal holds it down. */
+    synchronized void release() {
+        if (release != null) {
+            site.watchdog().undo(release);
+            release = null;
+        }
+    }
+
+    private void closeIncarnation() {
+        Incarnation old = incarnation;
+        incarnation = null;
+        if (old != null) {
+            old.tools().close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            closeIncarnation();
+        } finally {
+            if (network != null) {
+                network.close();
+            }
+        }
+    }
+}

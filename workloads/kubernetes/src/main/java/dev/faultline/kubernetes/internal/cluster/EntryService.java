@@ -1,0 +1,53 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.ProviderException;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The setting {@code service}: clients connect to a Service's address, and Kubernetes picks the pod. */
+final class EntryService {
+    private EntryService() {}
+
+    /** Routes the client port of each node that the Service selects through it. */
+    static void route(KubernetesClient client, String name, List<PodNode> nodes) {
+        Service service = client.services().withName(name).get();
+        if (service == null || !ServiceAddress.hasAddress(service)) {
+            throw new ProviderException(
+                    "service: must be a Service that has a cluster IP, which " + name + " is not", null);
+        }
+        int routed = 0;
+        for (PodNode node : nodes) {
+            Pod pod = node.pod().now().orElseThrow();
+            Optional<Integer> port = node.node().clientPort().filter(any -> ServiceAddress.selects(service, pod));
+            Optional<ServicePort> exposed = service.getSpec().getPorts().stream()
+                    .filter(each -> port.isPresent() && leadsTo(each.getTargetPort(), pod, port.get()))
+                    .findFirst();
+            if (exposed.isPresent()) {
+                node.route(
+                        port.orElseThrow(),
+                        InetSocketAddress.createUnresolved(
+                                service.getSpec().getClusterIP(), exposed.get().getPort()));
+                routed++;
+            }
+        }
+        if (routed == 0) {
+            throw new ProviderException("service: " + name + " leads to the client port of no node", null);
+        }
+    }
+
+    private static boolean leadsTo(IntOrString target, Pod pod, int port) {
+        return Objects.equals(target.getIntVal(), port)
+                || pod.getSpec().getContainers().stream()
+                        .flatMap(container -> container.getPorts().stream())
+                        .anyMatch(declared -> declared.getContainerPort() == port
+                                && declared.getName() != null
+                                && declared.getName().equals(target.getStrVal()));
+    }
+}

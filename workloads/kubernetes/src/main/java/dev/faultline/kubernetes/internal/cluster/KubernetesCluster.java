@@ -1,0 +1,369 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.Resources;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.docker.Guest;
+import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.InjectsFaults;
+import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.internal.ShellQuoting;
+import dev.faultline.harness.net.Network;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodCluster;
+import dev.faultline.kubernetes.internal.safety.Guarded;
+import dev.faultline.kubernetes.internal.safety.ManifestGuard;
+import dev.faultline.kubernetes.internal.safety.Watchdog;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The pods of a run. Kubernetes creates their containers, so starting one only ends a fault that holds it down. */
+final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedProcesses, InjectsFaults {
+    private static final Logger LOG = LoggerFactory.getLogger(KubernetesCluster.class);
+    private static final Duration LOGS_APART = Duration.ofMillis(250);
+
+    private final Site site;
+    private final Placement placement;
+    private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
+    private final PodNetwork network;
+
+    /**
+     * Deploys the system or attaches to it, and returns when its pods are ready. If that fails, nothing is left behind.
+     *
+     * @param tools whether containers of tools may be added to the pods
+     */
+    static Cluster start(RunNamespace namespace, Subject subject, ManifestGuard guard, boolean tools, Ports ports) {
+        try {
+            Watchdog watchdog = namespace.open();
+            PodWatch pods = namespace.keep(new PodWatch(namespace));
+            if (!namespace.attached()) {
+                namespace.deploy(subject.manifests().apply(namespace.name()), guard);
+            }
+            Site site = new Site(namespace, pods, new Relay(namespace, pods, watchdog.owner()), watchdog);
+            return new KubernetesCluster(site, subject, tools, ports);
+        } catch (RuntimeException e) {
+            try (namespace) {
+                throw e instanceof KubernetesClientException refusal
+                        ? new ProviderException("the Kubernetes API failed: " + RunNamespace.reason(refusal), e)
+                        : e;
+            }
+        }
+    }
+
+    private KubernetesCluster(Site site, Subject subject, boolean tools, Ports ports) {
+        this.site = site;
+        this.placement = new Placement(site.pods(), subject);
+        List<Pod> pods = placement.awaitReady();
+        site.namespace().keep(() -> AllAtOnce.each(nodes, PodNode::close));
+        for (Topology.Member member : subject.members()) {
+            nodes.add(new PodNode(site, member, subject.controllerOf(member), pods.get(nodes.size())));
+        }
+        subject.service().ifPresent(service -> EntryService.route(site.client(), service, nodes));
+        followLogs();
+        this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
+        AllAtOnce.each(nodes, node -> node.pod().process());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task catches its failures
+    private void followLogs() {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        site.namespace().keep(timer::shutdownNow);
+        timer.scheduleWithFixedDelay(
+                () -> {
+                    try {
+                        AllAtOnce.inTurn(nodes, node -> {
+                            node.refreshLog();
+                            return node;
+                        });
+                    } catch (RuntimeException e) {
+                        LOG.debug("a container's log cannot be followed yet", e);
+                    }
+                },
+                0,
+                LOGS_APART.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    private PodNode of(String name) {
+        return nodes.stream()
+                .filter(node -> node.member().node().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no node " + name + " in " + names()));
+    }
+
+    @Override
+    public List<Node> nodes() {
+        return nodes.stream().map(PodNode::node).toList();
+    }
+
+    @Override
+    public Network network() {
+        return network.network();
+    }
+
+    @Override
+    public String fingerprint(String node) {
+        return network.fingerprint(of(node));
+    }
+
+    @Override
+    public KubernetesClient client() {
+        return site.client();
+    }
+
+    @Override
+    public String namespace() {
+        return site.namespace().name();
+    }
+
+    @Override
+    public boolean attached() {
+        return site.namespace().attached();
+    }
+
+    @Override
+    public Watchdog watchdog() {
+        return site.watchdog();
+    }
+
+    @Override
+    public Controller controller(String node) {
+        return of(node).controller();
+    }
+
+    @Override
+    public Optional<Pod> pod(String node) {
+        return of(node).pod().now();
+    }
+
+    @Override
+    public synchronized void replaced(Collection<String> names, Duration timeout) {
+        List<PodNode> moved = names.stream().map(this::of).toList();
+        Supplier<List<String>> lingering = () -> moved.stream()
+                .map(PodNode::pod)
+                .filter(pod -> pod.now().isPresent())
+                .map(BoundPod::name)
+                .toList();
+        site.pods()
+                .await(
+                        timeout,
+                        () -> Optional.of(lingering.get()).filter(List::isEmpty),
+                        () -> "these pods still exist after " + Excerpts.seconds(timeout) + ": "
+                                + String.join(" ", lingering.get()));
+        Set<String> taken = nodes.stream().map(node -> node.pod().uid()).collect(Collectors.toSet());
+        List<Pod> successors =
+                placement.awaitSuccessors(moved.stream().map(PodNode::member).toList(), taken, timeout);
+        for (int i = 0; i < moved.size(); i++) {
+            moved.get(i).bind(successors.get(i));
+        }
+        network.replace(moved);
+    }
+
+    @Override
+    public Injection inject(Fault fault, Field field) {
+        return fault.inject(field);
+    }
+
+    /** Only the kinds that can be injected here: the others would look for tools that the pods do not have. */
+    @Override
+    public List<String> restore(Field field) {
+        List<FaultKind> kinds = new ArrayList<>(Faults.ALL);
+        kinds.removeIf(kind -> !network.hasTools() || !KubernetesSource.BY_TOOLS.contains(kind.name()));
+        Collections.reverse(kinds);
+        return kinds.stream().flatMap(kind -> kind.restore(field).stream()).toList();
+    }
+
+    @Override
+    public Optional<SystemUnderTest.Process> process(Node node) {
+        return of(node.name()).pod().process();
+    }
+
+    @Override
+    public Shell.Result signal(Node node, long pid, String signal) {
+        return of(node.name()).pod().signal(pid, signal);
+    }
+
+    @Override
+    public void start(Node node, Guest guest, Terms terms) {
+        of(node.name()).pod().release();
+    }
+
+    @Override
+    public Optional<Running> running(Node node) {
+        return process(node).map(process -> new Running(process.pid(), Long.toString(process.startTicks())));
+    }
+
+    @Override
+    public boolean hasCheck(Node node) {
+        return true;
+    }
+
+    @Override
+    public Optional<String> checkFailure(Node node) {
+        return of(node.name()).failure(network.hasTools());
+    }
+
+    @Override
+    public Optional<Boolean> isWell(Node node) {
+        return Optional.of(checkFailure(node).isEmpty());
+    }
+
+    /** The kubelet starts an ended container again for as long as its pod exists. */
+    @Override
+    public boolean ended(Node node) {
+        return pod(node.name()).isEmpty();
+    }
+
+    @Override
+    public void copyLog(Node node, int lines, OutputStream to) throws IOException {
+        of(node.name()).log().copy(lines, to);
+    }
+
+    @Override
+    public Runnable followLog(Node node, Consumer<String> lines) {
+        return of(node.name()).log().follow(lines);
+    }
+
+    @Override
+    public Shell.Result exec(Node node, Duration timeout, List<String> command) {
+        return of(node.name()).exec(timeout, command);
+    }
+
+    @Override
+    public String standing() {
+        return "ready in the namespace " + namespace();
+    }
+
+    @Override
+    public String closed() {
+        return attached() ? "faults and tools removed from the namespace " + namespace() : "namespace deleted";
+    }
+
+    @Override
+    public String shellCommand(Node node) {
+        ClusterChoice choice = site.namespace().choice();
+        List<String> words = new ArrayList<>(List.of("kubectl"));
+        choice.kubeconfig().ifPresent(file -> words.add("--kubeconfig=" + file));
+        choice.context().ifPresent(context -> words.add("--context=" + context));
+        words.addAll(List.of(
+                "-n",
+                namespace(),
+                "exec",
+                "-it",
+                of(node.name()).pod().name(),
+                "-c",
+                controller(node.name()).container(),
+                "--",
+                "sh"));
+        return ShellQuoting.words(words);
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        Map<String, String> environment = new TreeMap<>();
+        environment.put("kubernetes", client().getKubernetesVersion().getGitVersion());
+        environment.put("namespace", namespace());
+        for (PodNode node : nodes) {
+            BoundPod pod = node.pod();
+            String image = pod.now()
+                    .flatMap(now -> PodWatch.status(now, node.controller().container()))
+                    .map(ContainerStatus::getImageID)
+                    .orElse("an unknown image");
+            environment.put(
+                    "pod." + node.member().node(),
+                    pod.name() + " on " + pod.machine() + " runs " + image
+                            + (network.hasTools() ? "; " + pod.offset() : ""));
+        }
+        return environment;
+    }
+
+    @Override
+    public void close() {
+        site.namespace().close();
+    }
+
+    @Override
+    public Resources resources() {
+        throw unsupported("limit the CPU or memory of a container");
+    }
+
+    @Override
+    public Node addNode() {
+        throw unsupported("add a node");
+    }
+
+    @Override
+    public String volume(String name) {
+        throw unsupported("create a volume");
+    }
+
+    @Override
+    public void start(Neighbour neighbour) {
+        throw noNeighbours();
+    }
+
+    @Override
+    public Shell.Result exec(Neighbour neighbour, Duration timeout, List<String> command) {
+        throw noNeighbours();
+    }
+
+    @Override
+    public Optional<Boolean> isWell(Neighbour neighbour) {
+        throw noNeighbours();
+    }
+
+    @Override
+    public OptionalInt exit(Neighbour neighbour) {
+        throw noNeighbours();
+    }
+
+    @Override
+    public String lastWords(Neighbour neighbour) {
+        throw noNeighbours();
+    }
+
+    private static UnsupportedOperationException noNeighbours() {
+        return unsupported("run a container beside the nodes");
+    }
+
+    private static UnsupportedOperationException unsupported(String what) {
+        return new UnsupportedOperationException("on Kubernetes, Faultline cannot " + what);
+    }
+}

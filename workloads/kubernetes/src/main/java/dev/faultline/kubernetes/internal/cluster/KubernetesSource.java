@@ -1,0 +1,144 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.compose.internal.StatedGuarantees;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.system.Action;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.Leftovers;
+import dev.faultline.kubernetes.internal.safety.ManifestGuard;
+import dev.faultline.kubernetes.internal.safety.Preflight;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster of a kubeconfig, as the provider of one system. */
+public final class KubernetesSource implements ProviderSource {
+    public static final String NAME = "kubernetes";
+
+    /** The kinds of fault that work through the containers of tools. */
+    static final Set<String> BY_TOOLS =
+            Set.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill");
+
+    private static final Map<String, String> NEVER =
+            Map.of("restart/slow-start", "it limits a container's CPU, which Faultline cannot do on Kubernetes");
+
+    private final KubernetesClient client;
+    private final ClusterChoice choice;
+    private final List<String> allowed;
+    private final Subject subject;
+    private @Nullable Preflight preflight;
+
+    /** @param allowed what the manifests may have beyond the run's namespace, as {@link ManifestGuard} names it */
+    public KubernetesSource(KubernetesClient client, ClusterChoice choice, List<String> allowed, Subject subject) {
+        this.client = client;
+        this.choice = choice;
+        this.allowed = List.copyOf(allowed);
+        this.subject = subject;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    public ClusterChoice choice() {
+        return choice;
+    }
+
+    public StatedGuarantees guarantees() {
+        return subject.guarantees();
+    }
+
+    public List<HasMetadata> manifests() {
+        return subject.manifests().apply(choice.namespace().orElse(Subject.SOME_NAMESPACE));
+    }
+
+    @Override
+    public Optional<String> missing() {
+        try {
+            return preflight().obstacles().stream().findFirst();
+        } catch (ProviderException unreachable) {
+            return Optional.ofNullable(unreachable.getMessage());
+        }
+    }
+
+    @Override
+    public boolean injects(String kind) {
+        return BY_TOOLS.contains(kind) || ApiFaults.ALL.contains(kind) || kind.equals(Action.MAINTENANCE);
+    }
+
+    @Override
+    public Map<String, String> lacking(List<String> kinds) {
+        Map<String, String> lacking = new TreeMap<>(NEVER);
+        lacking.putAll(preflight().require().lacking());
+        lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
+        return lacking;
+    }
+
+    private synchronized Preflight preflight() {
+        if (preflight == null) {
+            List<HasMetadata> manifests = manifests();
+            if (choice.namespace().isPresent()) {
+                preflight = Preflight.toAttach(client, choice.namespace().get(), manifests, choice.toolsImage());
+            } else {
+                ManifestGuard.of(client, allowed).check(manifests, Subject.SOME_NAMESPACE);
+                preflight = Preflight.toDeploy(client, manifests, choice.toolsImage(), true, Clock.system());
+            }
+        }
+        return preflight;
+    }
+
+    @Override
+    public Provider ready(Optional<String> image, Steps steps) {
+        Clock clock = Clock.system();
+        boolean tools = preflight().require().allowsTools();
+        long began = clock.nanos();
+        List<String> swept = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client, clock);
+        if (!swept.isEmpty()) {
+            steps.step(
+                    "swept",
+                    "leftovers of an aborted run: " + String.join(" ", swept),
+                    (clock.nanos() - began) / 1_000_000);
+        }
+        return new Provider() {
+            @Override
+            public String name() {
+                return NAME;
+            }
+
+            @Override
+            public boolean injects(String kind) {
+                return KubernetesSource.this.injects(kind);
+            }
+
+            @Override
+            public void requireAddresses(String system) {
+                throw new ProviderException(
+                        "--system: the clients of " + system
+                                + " connect to the addresses that its nodes advertise, and on Kubernetes they can reach pods only through a relay",
+                        null);
+            }
+
+            @Override
+            public Cluster provide(String run, int nodes, Ports ports) {
+                return KubernetesCluster.start(
+                        new RunNamespace(client, choice, run, clock),
+                        subject,
+                        ManifestGuard.of(client, allowed),
+                        tools,
+                        ports);
+            }
+        };
+    }
+}

@@ -1,0 +1,173 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.kubernetes.internal.pods.Controller;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
+import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A node of the run. It stays the same while Kubernetes replaces its pod. */
+final class PodNode implements AutoCloseable {
+    private final Site site;
+    private final Topology.Member member;
+    private final Controller controller;
+    private final ContainerLog log;
+    private final Map<Integer, Tunnel> tunnels = new ConcurrentHashMap<>();
+    private final Map<Integer, InetSocketAddress> throughService = new ConcurrentHashMap<>();
+    private final Node node;
+    private volatile BoundPod bound;
+
+    PodNode(Site site, Topology.Member member, Controller controller, Pod pod) {
+        this.site = site;
+        this.member = member;
+        this.controller = controller;
+        this.bound = new BoundPod(site, pod, controller.container());
+        this.log = new ContainerLog(site.client(), controller.container());
+        this.node = new Node(member.node(), bound.address(), new PodShell(() -> bound.shell()), this::entrance, member);
+        log.record(pod, !site.namespace().attached());
+    }
+
+    /** The node as the system and its faults see it. Its address is that of its first pod. */
+    Node node() {
+        return node;
+    }
+
+    /** The node as the network sees it. It is valid only for the present pod. */
+    Node inNetwork() {
+        InetSocketAddress api = InetSocketAddress.createUnresolved("127.0.0.1", bound.proxyApi());
+        return new Node(
+                member.node(),
+                bound.address(),
+                bound.networkShell(),
+                port -> port == ProxiedNetwork.API_PORT ? api : entrance(port),
+                member);
+    }
+
+    Topology.Member member() {
+        return member;
+    }
+
+    Controller controller() {
+        return controller;
+    }
+
+    BoundPod pod() {
+        return bound;
+    }
+
+    ContainerLog log() {
+        return log;
+    }
+
+    void bind(Pod successor) {
+        BoundPod old = bound;
+        bound = new BoundPod(site, successor, controller.container());
+        old.close();
+    }
+
+    /** Makes clients reach this port at the address of a Service, which picks the pod. */
+    void route(int port, InetSocketAddress service) {
+        throughService.put(port, service);
+    }
+
+    private InetSocketAddress entrance(int port) {
+        return tunnels.computeIfAbsent(port, any -> site.relay().forLoad(() -> target(port)))
+                .entrance();
+    }
+
+    private Optional<InetSocketAddress> target(int port) {
+        return Optional.ofNullable(throughService.get(port))
+                .or(() -> serving()
+                        .map(pod -> pod.getStatus().getPodIP())
+                        .map(address -> InetSocketAddress.createUnresolved(address, port)));
+    }
+
+    /** Like the cluster's DNS, clients follow a StatefulSet's pod to its successor without waiting for the node to be bound to it. */
+    private Optional<Pod> serving() {
+        return controller.kind() == Controller.Kind.STATEFULSET ? site.pods().named(member.name()) : bound.now();
+    }
+
+    /** Follows the log of a container that has started since the last call. */
+    void refreshLog() {
+        serving().ifPresent(pod -> log.record(pod, true));
+    }
+
+    /** Why the node does not serve; empty if it does. A pod without a readiness probe is ready before it listens. */
+    Optional<String> failure(boolean hasTools) {
+        Optional<Pod> pod = bound.now();
+        if (pod.isEmpty()) {
+            return Optional.of("its pod " + bound.name() + " is gone");
+        }
+        return PodWatch.unready(pod.get(), controller.container())
+                .map(why -> "its pod " + why)
+                .or(() -> node.clientPort()
+                        .filter(port -> !listens(port, hasTools))
+                        .map(port -> "nothing listens on port " + port));
+    }
+
+    /** Where there is a proxy, it accepts all connections from the relay. */
+    private boolean listens(int port, boolean hasTools) {
+        Shell from = hasTools ? bound.networkShell() : site.relay().shell();
+        return from.exec(
+                        Duration.ofSeconds(2),
+                        List.of("bash", "-c", "exec 3<>/dev/tcp/" + bound.address() + "/" + port))
+                .ok();
+    }
+
+    /** Runs a command in the main container, as {@code kubectl exec} does. Kubernetes cannot end a command that times out. */
+    Shell.Result exec(Duration timeout, List<String> command) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exit;
+        try (ExecWatch watch = site.client()
+                .pods()
+                .withName(bound.name())
+                .inContainer(controller.container())
+                .writingOutput(out)
+                .writingError(err)
+                .withReadyWaitTimeout(0)
+                .exec(command.toArray(String[]::new))) {
+            exit = Objects.requireNonNullElse(watch.exitCode().get(timeout.toNanos(), TimeUnit.NANOSECONDS), -1);
+        } catch (TimeoutException e) {
+            exit = 124;
+        } catch (ExecutionException | KubernetesClientException e) {
+            throw new ProviderException(
+                    "cannot run " + command.get(0) + " in " + bound.name() + ": "
+                            + Excerpts.line(String.valueOf(e.getMessage())),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProviderException("interrupted while " + command.get(0) + " ran in " + bound.name(), e);
+        }
+        return new Shell.Result(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        try (log) {
+            bound.close();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return member.name();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Shell;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A shell that outlives containers: each call goes to the container that is the right one at that moment. */
+record PodShell(Supplier<Shell> current) implements Shell {
+
+    @Override
+    public Result exec(Duration timeout, List<String> command) {
+        return current.get().exec(timeout, command);
+    }
+
+    @Override
+    public long daemon(String log, List<String> command) {
+        return current.get().daemon(log, command);
+    }
+
+    @Override
+    public Session open(List<String> command, Consumer<String> lines) {
+        return current.get().open(command, lines);
+    }
+
+    @Override
+    public void upload(byte[] content, String path, int permissions) {
+        current.get().upload(content, path, permissions);
+    }
+
+    @Override
+    public void download(String path, Path to) {
+        current.get().download(path, to);
+    }
+}

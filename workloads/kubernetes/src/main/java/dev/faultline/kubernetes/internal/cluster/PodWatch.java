@@ -1,0 +1,138 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.Controller;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The pods of the run's namespace, kept up to date by a watch. */
+final class PodWatch implements AutoCloseable {
+    private static final Duration PACE = Duration.ofMillis(20);
+
+    /** Waiting does not help a container that waits for one of these reasons. */
+    private static final Set<String> HOPELESS = Set.of("ErrImageNeverPull", "InvalidImageName", "ImagePullBackOff");
+
+    private final SharedIndexInformer<Pod> informer;
+    private final Clock clock;
+
+    PodWatch(RunNamespace namespace) {
+        this.informer = namespace.client().pods().inform();
+        this.clock = namespace.clock();
+    }
+
+    List<Pod> all() {
+        return informer.getStore().list();
+    }
+
+    Optional<Pod> named(String name) {
+        return all().stream().filter(pod -> name(pod).equals(name)).findFirst();
+    }
+
+    /** The present state of this very pod, not of a successor with its name. */
+    Optional<Pod> now(Pod pod) {
+        return named(name(pod))
+                .filter(found ->
+                        found.getMetadata().getUid().equals(pod.getMetadata().getUid()));
+    }
+
+    /** The controller's pods that are not being deleted, the oldest first. */
+    List<Pod> of(Controller controller) {
+        return all().stream()
+                .filter(pod -> belongs(pod, controller) && pod.getMetadata().getDeletionTimestamp() == null)
+                .sorted(Comparator.comparing((Pod pod) -> pod.getMetadata().getCreationTimestamp())
+                        .thenComparing(PodWatch::name))
+                .toList();
+    }
+
+    /** A Deployment names each of its ReplicaSets after itself and the hash of the pod template. */
+    static boolean belongs(Pod pod, Controller controller) {
+        boolean stateful = controller.kind() == Controller.Kind.STATEFULSET;
+        String kind = stateful ? "StatefulSet" : "ReplicaSet";
+        String name = controller.name()
+                + (stateful ? "" : "-" + pod.getMetadata().getLabels().get("pod-template-hash"));
+        return pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> kind.equals(owner.getKind()) && name.equals(owner.getName()));
+    }
+
+    /**
+     * Waits for a value.
+     *
+     * @param failure the message if none appears in time
+     */
+    <T> T await(Duration timeout, Supplier<Optional<T>> look, Supplier<String> failure) {
+        AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
+        Await.until(
+                clock,
+                timeout,
+                PACE,
+                () -> found.updateAndGet(none -> look.get()).isPresent());
+        return Objects.requireNonNull(found.get()).orElseThrow(() -> new ProviderException(failure.get(), null));
+    }
+
+    static String name(Pod pod) {
+        return pod.getMetadata().getName();
+    }
+
+    static Optional<ContainerStatus> status(Pod pod, String container) {
+        return Stream.concat(
+                        pod.getStatus().getContainerStatuses().stream(),
+                        pod.getStatus().getEphemeralContainerStatuses().stream())
+                .filter(status -> status.getName().equals(container))
+                .findFirst();
+    }
+
+    /** The id of the container, without the name of its runtime, if it runs. */
+    static Optional<String> runningId(Pod pod, String container) {
+        return status(pod, container)
+                .filter(status -> status.getState().getRunning() != null)
+                .map(status -> status.getContainerID().replaceFirst(".*://", ""));
+    }
+
+    /** Whether the container's image cannot be had. */
+    static boolean lacksImage(Pod pod, String container) {
+        return status(pod, container)
+                .map(status -> status.getState().getWaiting())
+                .filter(waiting -> HOPELESS.contains(String.valueOf(waiting.getReason())))
+                .isPresent();
+    }
+
+    /** Why the container does not serve, as a clause about its pod; empty if it runs and the pod is ready. */
+    static Optional<String> unready(Pod pod, String container) {
+        Optional<ContainerStatus> status = status(pod, container);
+        Optional<String> condition = pod.getStatus().getConditions().stream()
+                .filter(each -> "False".equals(each.getStatus()) && each.getMessage() != null)
+                .map(each -> "is not ready: " + Excerpts.line(each.getMessage()))
+                .findFirst();
+        if (status.isEmpty()) {
+            return condition.or(() -> Optional.of("has not started"));
+        }
+        var waiting = status.get().getState().getWaiting();
+        var ended = status.get().getState().getTerminated();
+        if (waiting != null) {
+            return Optional.of("is waiting: " + waiting.getReason()
+                    + (waiting.getMessage() == null ? "" : ": " + Excerpts.line(waiting.getMessage())));
+        }
+        if (ended != null) {
+            return Optional.of("has exited with code " + ended.getExitCode());
+        }
+        return Boolean.TRUE.equals(status.get().getReady()) ? condition : Optional.of("fails its readiness probe");
+    }
+
+    @Override
+    public void close() {
+        informer.close();
+    }
+}

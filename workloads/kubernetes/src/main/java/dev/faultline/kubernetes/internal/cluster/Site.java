@@ -1,0 +1,17 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.safety.Watchdog;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+/** What all nodes of a run have in common. */
+record Site(RunNamespace namespace, PodWatch pods, Relay relay, Watchdog watchdog) {
+
+    KubernetesClient client() {
+        return namespace.client();
+    }
+
+    Clock clock() {
+        return namespace.clock();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.ssh.SshKey;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The command of the containers that run the tools image. The script {@code tools.sh} describes its arguments. */
+final class ToolsScript {
+    private static final Duration TO_PULL = Duration.ofMinutes(3);
+    private static final Pattern HOST_KEY = Pattern.compile("(?m)^host key: (.+)\\n");
+
+    private ToolsScript() {}
+
+    static List<String> command(String role, int port, SshKey identity, String... more) {
+        try (InputStream in = Objects.requireNonNull(ToolsScript.class.getResourceAsStream("tools.sh"))) {
+            // In a container's command, Kubernetes reads $$ as $ and $(NAME) as a variable.
+            String script = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("$", "$$");
+            List<String> command = new ArrayList<>(
+                    List.of("bash", "-c", script, "faultline", role, Integer.toString(port), identity.publicKey()));
+            command.addAll(List.of(more));
+            return command;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until the script serves SSH in this container, and returns the host key that it has generated and logged. */
+    static String awaitHostKey(RunNamespace namespace, PodWatch pods, Pod pod, String container) {
+        String title = "the container " + container + " of the pod " + PodWatch.name(pod);
+        var logs = namespace
+                .client()
+                .pods()
+                .withName(PodWatch.name(pod))
+                .inContainer(container)
+                .withReadyWaitTimeout(0);
+        return pods.await(
+                TO_PULL,
+                () -> {
+                    Pod now = pods.now(pod)
+                            .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
+                            .orElseThrow(() ->
+                                    new ProviderException(title + " did not start, because the pod was deleted", null));
+                    String state = PodWatch.unready(now, container).orElse("");
+                    if (PodWatch.lacksImage(now, container)) {
+                        throw new ProviderException("--tools-image: " + title + " " + state, null);
+                    }
+                    if (PodWatch.status(now, container)
+                            .map(status -> status.getState().getTerminated())
+                            .isPresent()) {
+                        throw new ProviderException(title + " " + state + ": " + Excerpts.line(logs.getLog()), null);
+                    }
+                    return PodWatch.runningId(now, container)
+                            .map(id -> HOST_KEY.matcher(logs.getLog()))
+                            .filter(Matcher::find)
+                            .map(key -> key.group(1));
+                },
+                () -> title + " did not start within " + Excerpts.seconds(TO_PULL)
+                        + pods.now(pod)
+                                .flatMap(now -> PodWatch.unready(now, container))
+                                .map(why -> "; it " + why)
+                                .orElse(""));
+    }
+}
