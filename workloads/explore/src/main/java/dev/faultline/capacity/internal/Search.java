@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Figures;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -63,8 +64,11 @@ final class Search {
         if (high != null && low != null && high > low * RESOLUTION) {
             return OptionalDouble.of(rounded(Math.sqrt(low * high)));
         }
+        // The two ends take turns, so that one slow spell of the machine does not cover all steps at a rate.
         return Stream.concat(Stream.ofNullable(high), Stream.ofNullable(low))
                 .filter(rate -> confirmed(rate).isEmpty())
+                .sorted(Comparator.comparing(
+                        rate -> rate == steps.get(steps.size() - 1).rate()))
                 .mapToDouble(rate -> rate)
                 .findFirst();
     }
