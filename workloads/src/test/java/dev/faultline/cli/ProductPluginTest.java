@@ -104,7 +104,7 @@ class ProductPluginTest {
         String file = Files.writeString(folder.resolve("compose.yaml"), "services: {a: {image: 'acme/tickets:1'}}\n")
                 .toString();
         assertThat(Terminal.run("init", file, classPath).out())
-                .contains("  port: 7070")
+                .anyMatch(line -> line.startsWith("  port: 7070"))
                 .anyMatch(line -> line.matches("  client: .?tickets://.*"));
 
         ClassPathOption option = new ClassPathOption();

@@ -6,11 +6,14 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.harness.secret.SecretFile;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
-/** Reads the settings {@code password} and {@code token}: a text, {@code {file: PATH}}, or {@code {service: NAME, variable: NAME}}. */
+/** Reads the settings {@code password} and {@code token}: a text, {@code {file: PATH}} with an optional {@code pattern}, or {@code {service: NAME, variable: NAME}}. */
 final class PasswordSetting {
     private PasswordSetting() {}
 
@@ -20,8 +23,11 @@ final class PasswordSetting {
             return password.text();
         }
         if (password.get("file").isPresent()) {
-            password.allow(List.of("file"));
+            password.allow(List.of("file", "pattern"));
             Setting path = password.need("file");
+            if (password.get("pattern").isPresent()) {
+                return find(password.need("pattern"), path);
+            }
             try {
                 return SecretFile.read(path.path());
             } catch (IllegalArgumentException e) {
@@ -41,5 +47,24 @@ final class PasswordSetting {
                                 .stripTrailing()))
                 .orElseThrow(() -> variable.wrong(
                         name + " gets no value for " + variable.text() + " from environment, env_file or secrets"));
+    }
+
+    /** The first group of the first match in a configuration file. */
+    private static String find(Setting pattern, Setting path) {
+        if (!Files.isRegularFile(path.path())) {
+            throw path.wrong(path.path() + " does not exist or is not a file");
+        }
+        try {
+            return Pattern.compile(pattern.text(), Pattern.MULTILINE)
+                    .matcher(WrittenText.of(path.path(), path.text()))
+                    .results()
+                    .filter(match -> match.groupCount() > 0 && match.group(1) != null)
+                    .map(match -> match.group(1))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> pattern.wrong("must have a group in parentheses that matches in " + path.text()));
+        } catch (PatternSyntaxException e) {
+            throw pattern.wrong("must be a regular expression: " + e.getDescription());
+        }
     }
 }

@@ -365,7 +365,7 @@ class ComposeSystemTest {
         assertThat(Section.addTo(folder.resolve("compose.yaml"), "compose.yaml", Map.of("DB_PASSWORD", "secret")))
                 .contains("  nodes: [db]\n")
                 .contains(
-                        "  client: 'jdbc:postgresql://{host}:{port}/shop?user=postgres&password=${DB_PASSWORD:-a b}'\n")
+                        "  client: 'jdbc:postgresql://{host}:{port}/shop?user=postgres&password=${DB_PASSWORD:-a b}'  #")
                 .doesNotContain("secret");
     }
 

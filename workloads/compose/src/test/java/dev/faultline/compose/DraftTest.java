@@ -14,8 +14,32 @@ class DraftTest {
     Path folder;
 
     private String section(String services) throws IOException {
+        return marked(services).replaceAll("(?<=\\S)  # Guess: .*", "");
+    }
+
+    private String marked(String services) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), services);
         return Section.addTo(file, "compose.yaml", Map.of());
+    }
+
+    @Test
+    void only_what_the_files_state_has_no_mark() throws IOException {
+        Files.writeString(folder.resolve("lb.conf"), "upstream all {\nserver app1:81;\nserver app2:81;\n}\n");
+
+        String section = marked("""
+            services:
+              lb: {image: nginx, volumes: ["./lb.conf:/etc/nginx/nginx.conf"]}
+              app1: &app {image: shop, depends_on: [etcd1]}
+              app2: *app
+              etcd1: &etcd {image: etcd, volumes: [/data]}
+              etcd2: *etcd
+            """);
+
+        assertThat(section.replaceAll("(?m)^ *# Guess: .*\n.*|.*#.*", "")
+                        .lines()
+                        .map(String::strip))
+                .filteredOn(line -> line.contains(": "))
+                .containsExactly("nodes: [lb]", "calls: [app]", "nodes: [app1, app2]", "port: 81");
     }
 
     @Test

@@ -43,24 +43,25 @@ class InitCasesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "etcd-data | nodes: [etcd1, etcd2, etcd3] port: 2379 peer-ports: 2380 data: /etcd-data"
+                "etcd-data | nodes: [etcd1, etcd2, etcd3] port: 2379 peer-ports: 2380 quorum: majority data: /etcd-data"
                         + " client: etcd://{host}:{port}",
                 "fixed-addresses | nodes: [r1, r2, r3] port: 6379 quorum: all client: redis://{host}:{port}",
-                "links | nodes: [m1, m2] port: 27017 client: mongodb://{host}:{port}",
-                "only-console-published | nodes: [rabbit1, rabbit2, rabbit3] port: 5672 peer-ports: 25672" + PROGRAM,
-                "port-for-each-node | nodes: [m1, m2, m3] port: {m1: 27011, m2: 27012, m3: 27013}"
+                "links | nodes: [m1, m2] port: 27017 quorum: majority client: mongodb://{host}:{port}",
+                "only-console-published | nodes: [rabbit1, rabbit2, rabbit3] port: 5672 peer-ports: 25672 quorum: majority"
+                        + PROGRAM,
+                "port-for-each-node | nodes: [m1, m2, m3] port: {m1: 27011, m2: 27012, m3: 27013} quorum: majority"
                         + " leader: isMaster at 27011 27012 27013"
                         + " client: mongodb://{host}:{port}",
-                "redis-cluster-by-conf | nodes: [node] port: 6379" + PROGRAM,
-                "patroni-password | nodes: [patroni1, patroni2, patroni3] port: 5432" + PATRONI + JDBC
+                "redis-cluster-by-conf | nodes: [node] port: 6379 quorum: majority" + PROGRAM,
+                "patroni-password | nodes: [patroni1, patroni2, patroni3] port: 5432 quorum: majority" + PATRONI + JDBC
                         + " password: {service: patroni1, variable: PATRONI_SUPERUSER_PASSWORD}",
                 "kafka-controllers | entry: broker groups:"
-                        + " broker: nodes: [broker-1, broker-2, broker-3] port: 9092 calls: [controller]"
-                        + " controller: nodes: [controller-1, controller-2, controller-3] port: 9093"
+                        + " broker: nodes: [broker-1, broker-2, broker-3] port: 9092 quorum: majority calls: [controller]"
+                        + " controller: nodes: [controller-1, controller-2, controller-3] port: 9093 quorum: majority"
                         + " client: kafka://{host}:{port} options: {brokers: 3}",
                 "tidb | entry: tidb groups: tidb: nodes: [tidb] port: 4000 calls: [pd, tikv]"
-                        + " pd: nodes: [pd1, pd2, pd3] port: 2379 peer-ports: 2380"
-                        + " tikv: nodes: [tikv1, tikv2, tikv3] port: 20160 calls: [pd]"
+                        + " pd: nodes: [pd1, pd2, pd3] port: 2379 peer-ports: 2380 quorum: majority"
+                        + " tikv: nodes: [tikv1, tikv2, tikv3] port: 20160 quorum: majority calls: [pd]"
                         + " client: jdbc:mariadb://{host}:{port}/test?user=root options: {isolation: repeatable-read}",
                 "sharded-mongodb | entry: router groups:"
                         + " router: nodes: [router1, router2] port: 27017 quorum: 1 calls: [config, east, west]"
@@ -81,13 +82,14 @@ class InitCasesTest {
         String section = Section.addTo(file, name, Map.of());
 
         assertThat(section.lines()
-                        .map(String::strip)
+                        .map(line ->
+                                line.replaceFirst("(?<=\\S)  # Guess: .*", "").strip())
                         .map(line ->
                                 line.replaceFirst("\\[bash, -c, 'for p in ([\\d ]+);.*isMaster.*", "isMaster at $1"))
                         .filter(line -> !line.startsWith("#"))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo("x-faultline: " + expected);
-        assertThat(section).as("there is only one possible entry").doesNotContain("# Guess: clients connect to");
+        assertThat(section).as("there is only one possible entry").doesNotContain(", and not to ");
         assertThat(section.contains("# Fill in")).isEqualTo(expected.contains("my-client"));
         assertThat(ComposeSystem.read(file, name, Map.of()).missing()).isEmpty();
     }
@@ -104,16 +106,17 @@ class InitCasesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "env_file: db.env | from-env&file",
-                "secrets: [pw], environment: {POSTGRES_PASSWORD_FILE: /run/secrets/pw} | from-a-secret"
+                "image: postgres, env_file: db.env | from-env&file",
+                "image: redis, volumes: ['./redis.conf:/redis.conf'] | from-a-setting",
+                "image: postgres, secrets: [pw], environment: {POSTGRES_PASSWORD_FILE: /run/secrets/pw} | from-a-secret"
             })
     void a_password_from_another_file_reaches_the_client_without_being_copied(String settings, String password)
             throws IOException {
         Files.writeString(folder.resolve("db.env"), "POSTGRES_PASSWORD=from-env&file\n");
+        Files.writeString(folder.resolve("redis.conf"), "# requirepass no\nrequirepass \"from-a-setting\"\n");
         Files.writeString(folder.resolve("pw.txt"), "from-a-secret\n");
         Path file = Files.writeString(
-                folder.resolve("compose.yaml"),
-                "services: {db: {image: postgres, " + settings + "}}\nsecrets: {pw: {file: pw.txt}}\n");
+                folder.resolve("compose.yaml"), "services: {db: {" + settings + "}}\nsecrets: {pw: {file: pw.txt}}\n");
 
         assertThat(Section.addTo(file, "compose.yaml", Map.of())).doesNotContain("from-");
 
@@ -129,6 +132,8 @@ class InitCasesTest {
             delimiter = '|',
             value = {
                 "service: web, variable: PW | x-faultline.password.service: \"web\" is not allowed (db)",
+                "file: compose.yaml, pattern: image | x-faultline.password.pattern: must have a group in parentheses",
+                "file: compose.yaml, pattern: ( | x-faultline.password.pattern: must be a regular expression",
                 "service: db, variable: PW | x-faultline.password.variable: db gets no value for PW"
             })
     void a_reference_to_a_missing_password_is_rejected(String reference, String message) throws IOException {

@@ -20,6 +20,7 @@ class InitRulesTest {
     private String section(String services) throws IOException {
         write("compose.yaml", "services: {" + services + "}\n");
         return Section.addTo(folder.resolve("compose.yaml"), "compose.yaml", Map.of())
+                .replaceAll("(?<=\\S)  # Guess: .*", "")
                 .replaceAll("# (?!Guess:|To do:|Fill in).*", "")
                 .replaceAll("\\s+", " ");
     }
@@ -32,7 +33,7 @@ class InitRulesTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         Nacos needs a majority | n1: {image: nacos/nacos-server}, n2: {image: nacos/nacos-server} \
-          | nodes: [n1, n2] port: 8848 client: http
+          | nodes: [n1, n2] port: 8848 quorum: majority client: http
         RocketMQ | mq: {image: apache/rocketmq, ports: [10909, 10911]}, ns: {image: apache/rocketmq, command: sh mqnamesrv} \
           | mq: nodes: [mq] port: 10911 calls: [ns] ns: nodes: [ns] port: 9876
         Pulsar | p: {image: apachepulsar/pulsar, ports: [8080, 6650]} | port: 6650 # Fill in your client
@@ -54,7 +55,7 @@ class InitRulesTest {
           | entry: test-lb
         two clusters, perhaps | east1: {image: etcd}, west1: {image: etcd} | # Guess: these services form one cluster.
         images that differ in the tag | cart: {image: 'a/s:cart', expose: [80]}, user: {image: 'a/s:user', expose: [80]} \
-          | cart: nodes: [cart] port: 80 user: nodes: [user] port: 80
+          | cart: nodes: [cart] port: 80 # Guess: it needs no other group. user: nodes: [user] port: 80
         a group that no setting names | api: {image: a/api, expose: [80], depends_on: [db]}, db: {image: redis}, \
           worker: {image: a/jobs, depends_on: [db]} \
           | entry: api # Guess: no group calls worker. If one does, add it to that group's calls. groups:
@@ -70,9 +71,43 @@ class InitRulesTest {
         a console's port | m1: {image: minio, expose: [9000, 9001]}, m2: {image: minio, expose: [9001], command: --console :9001} \
           | port: 9000
         a password in an unknown variable | m: {image: mongo, environment: [MY_ROOT_PASSWORD=pw]} | # Fill in the settings user
+        programs mounted into one image | gateway: {image: node, working_dir: /gw, command: npm start, expose: [80]}, \
+          cart: {image: node, working_dir: /cart, command: npm start, expose: [80]}, \
+          user: {image: node, working_dir: /user, command: npm start, expose: [80]} | calls: [cart, user]
+        a port in a variable | api: {image: a/api, environment: [DB_PORT=1, AUTH_HOST=x, AUTH_PORT=2, UVICORN_PORT=8001]} | port: 8001
+        a superuser's password | pg: {image: patroni, environment: [REPL_PASS=a, SU_PASS=b]} | user=postgres&password=b
+        an unknown database | api: {image: a/api, expose: [80]}, graphdb: {image: a/graph} | calls: [graphdb]
+        a configuration in a variable | pg: {image: patroni, environment: {CONFIG: "superuser:\\n password: pw"}} | &password=pw END
+        a script that nothing runs | m: {image: mongo, command: --replSet rs, volumes: ['./setup.js:/setup.js']} | # To do: add the setting once
+        a script that mentions a server | m: {image: mongo}, prepare: {image: mongo, command: mongosh /mongos.js, depends_on: [m]} \
+          | once: {service: prepare}
+        an image that another service builds | a1: {build: db, image: own}, a2: {image: own} \
+          | nodes: [a1, a2] port: 5432
+        a password in a Dockerfile | a: {build: db} | password: {file: 'db/dockerfile', pattern:
+        a server that only redirects | lb: {image: nginx, volumes: ['./lb.conf:/etc/lb.conf']}, app: {image: shop, expose: [80]} \
+          | nodes: [lb] port: 81 calls: [app] app: nodes: [app] port: none
+        a shared env file | api: {image: a/api, env_file: all.env, expose: [80], depends_on: [db]}, db: {image: postgres, env_file: all.env}, \
+          mq: {image: nats}, worker: {image: a/worker, env_file: all.env, depends_on: [mq]} | port: 80 calls: [db] db:
+        databases with different contents | db1: {image: mysql, environment: [MYSQL_DATABASE=a]}, db2: {image: mysql, environment: [MYSQL_DATABASE=b]} \
+          | db1: nodes: [db1]
+        a tool's name that an application needs | api: {image: a/api, expose: [80], depends_on: [registry]}, registry: {image: a/r, expose: [81]} \
+          | calls: [registry]
+        a balancer's own login | p: {image: proxysql, volumes: ['./p.cnf:/p.cnf']}, db: {image: mysql, environment: [MYSQL_ROOT_PASSWORD=no]} \
+          | user=me&allowPublicKeyRetrieval=true password: {file: 'p.cnf'
+        a shard without a router | m: {image: mongo, command: --shardsvr --replSet a} | client: mongodb://{host}:{port} # To do
+        ArangoDB's roles | a: {image: arangodb, command: --agency.activate true}, c: {image: arangodb} | nodes: [c] port: 8529 calls: [a]
+        a Redis Cluster that nothing creates | r: {image: redis, command: --cluster-enabled yes} | with a command that creates the cluster
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
+        write("all.env", "DB_HOST=db\nMQ_HOST=mq\n");
+        write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
+        write("setup.js", "rs.initiate()\n");
+        write("db/dockerfile", "FROM postgres\nENV POSTGRES_PASSWORD=pw\n");
+        write(
+                "lb.conf",
+                "upstream app {\nserver unix:/s/app;\n}\nserver {\nlisten 80;\n}\nserver {\nlisten 81;\nproxy_pass http://app;\n}");
+
         assertThat(section(services) + "END").as(rule).contains(expected);
     }
 
@@ -94,6 +129,18 @@ class InitRulesTest {
         assertThat(section("front: {build: lb}, blue: {image: a/one}, yellow: {image: a/two}"))
                 .contains("front: nodes: [front] port: 7000 calls: [app]")
                 .contains("nodes: [blue, yellow] port: {blue: 81, yellow: 82}");
+    }
+
+    @Test
+    void a_dockerfiles_variables_and_the_source_code_have_ports_and_calls() throws IOException {
+        write("shop/Dockerfile", "FROM node\nENV MODE=live VUE_PORT=8081\nEXPOSE $VUE_PORT\n");
+        write("shop/src/stock.js", "fetch('http://stock/items')\n// http://mail/send\n");
+        write("stock/Dockerfile", "FROM node\n");
+        write("stock/index.js", "app.listen(4001)\n");
+
+        assertThat(section("shop: {build: shop}, stock: {build: stock}, mail: {image: a/mail}"))
+                .contains("nodes: [shop] port: 8081 calls: [stock]")
+                .contains("port: 4001");
     }
 
     @Test

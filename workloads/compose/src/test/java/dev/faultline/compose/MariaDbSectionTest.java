@@ -28,7 +28,7 @@ class MariaDbSectionTest {
                 "services:\n  db:\n    image: mariadb:11\n    environment: {" + variables + "}\n");
 
         assertThat(Section.addTo(file, "compose.yaml", Map.of()))
-                .contains("  client: jdbc:mariadb://{host}:{port}/" + login + "\n");
+                .contains("  client: jdbc:mariadb://{host}:{port}/" + login + "  #");
 
         String url = "jdbc:mariadb://db:3306/" + login;
         assertThat(DriverManager.getDriver(url).getPropertyInfo(url, null))

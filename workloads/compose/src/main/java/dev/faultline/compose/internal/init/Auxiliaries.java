@@ -18,7 +18,8 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             + "|kouncil|kafdrop|akhq|debezium|ksql|migrat|sidekick|toxiproxy|portainer|mail(?:hog|pit|dev|catcher)"
             + "|certbot|letsencrypt|cerebro|barman|pgbadger|backrest|pgweb|navigator|control-center|conduktor|kowl"
             + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|visualizer|registrator|reaper"
-            + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq");
+            + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq"
+            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload");
 
     /** These words also occur in the names of applications and nodes. */
     private static final Pattern LIKELY_TOOL = Pattern.compile(
@@ -34,8 +35,11 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             Pattern.compile("(?i)(?<![a-z])(?:init|(?:setup|creator)(?![a-z]))|setup$|init$");
     private static final Pattern SCRIPT = Pattern.compile("\\.(?:sh|js)\\b|^sleep |(?<![\\w-])(?:mongosh|mongo --|psql"
             + "|cqlsh|etcdctl|(?:redis|valkey)-cli|redis-trib|kafka-(?:topics|console)|mysqlsh|mysql -|curl|init\\b)");
+    /** A command, or a line of a script, that starts a server. */
     private static final Pattern SERVER = Pattern.compile(
-            "(?<![\\w-])(?:mongo[ds]|(?:redis|valkey|rabbitmq)-server|mysqld|pg_basebackup|kafka-server-start|--replSet)\\b");
+            "(?m)(?:^(?:command |exec |gosu |su ).*?|^|&& )(?:\\S*/)?(?<![\\w-])"
+                    + "(?:mongo[ds]|(?:redis|valkey|rabbitmq)-server|mysqld|kafka-server-start(?:\\.sh)?)(?![\\w.:-])|pg_basebackup|--replSet\\b");
+
     private static final Pattern STAYS = Pattern.compile("sleep inf|tail -f|while (?:true|:)");
 
     boolean contains(Clues service) {
@@ -76,7 +80,16 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         String name = name(service);
         boolean part =
                 PART_OF_SYSTEM.matcher(name).find() && !name.matches(".*(?:test|ui|client|docs|sentinel\\W?\\d*)");
-        return isCalled(service, LIKELY_TOOL) && !part;
+        boolean needed = !service.ports().isEmpty()
+                && !isFrontEnd(service)
+                && !name.contains("sentinel")
+                && ((service.isBuilt() && name.matches(".*(?:manager|rest).*"))
+                        || services.stream()
+                                .filter(user -> Product.isOwnProgram(user)
+                                        && !isCalled(user, TOOL)
+                                        && !isCalled(user, LIKELY_TOOL))
+                                .anyMatch(user -> user.refersTo(service)));
+        return isCalled(service, LIKELY_TOOL) && !part && !needed;
     }
 
     /** Whatever its name says, it runs a product's server, or other containers of its image connect to it. */
@@ -114,15 +127,17 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && !service.says(SERVER);
     }
 
-    /** It waits for a service, and its image is named after that service's image, as {@code kafka-map} is. */
+    /** It starts before or after a service, and its image is named after that service's image, as {@code kafka-map} is. */
     private boolean isAddOn(Clues service) {
         return !service.isBuilt()
                 && services.stream()
-                        .filter(other ->
-                                service.waitsFor(other) && !other.image().isEmpty())
-                        .anyMatch(other -> service.image()
-                                .matches(Pattern.quote(other.image())
-                                        + "[-_]?(?!slave|replica|standby|router|proxy|server|node)[a-z]+"));
+                        .filter(other -> (service.waitsFor(other) || (other.waitsFor(service) && !other.isBuilt()))
+                                && !other.image().isEmpty())
+                        .anyMatch(
+                                other -> service.image()
+                                        .matches(
+                                                Pattern.quote(other.image())
+                                                        + "[-_]?(?!slave|replica|standby|router|proxy|server|node|master|primary|keeper)[a-z][a-z_]+"));
     }
 
     private boolean isCalled(Clues service, Pattern words) {

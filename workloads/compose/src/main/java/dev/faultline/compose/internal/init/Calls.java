@@ -26,11 +26,12 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .forEach(balancer -> linkByOrder(balancer, outer));
         applications.forEach(application -> linkByAddress(application, outer));
         applications.forEach(application -> linkByOrder(application, outer));
+        applications.forEach(application -> linkByCode(application, outer));
         balancers.forEach(this::completeBalancer);
         applications.stream().filter(Tier::isGateway).forEach(this::completeGateway);
         List<Tier> unused = uncalled(all).stream()
-                .filter(tier -> tier.reach().stream().noneMatch(Tier::isApplication))
-                .filter(tier -> tier.reach().stream().anyMatch(Tier::isStore))
+                .filter(tier -> tier.reach().stream().noneMatch(one -> one.isApplication() && !one.mayBeStore()))
+                .filter(tier -> tier.reach().stream().anyMatch(Tier::mayBeStore))
                 .toList();
         applications.forEach(application -> completeApplication(application, unused));
     }
@@ -59,6 +60,14 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .forEach(tier::call);
     }
 
+    /** Code also has the addresses of its callers, for example as the origins that it allows. */
+    private static void linkByCode(Tier tier, List<Tier> others) {
+        others.stream()
+                .filter(other -> !other.isGateway() && !other.isStatic() && !other.speaksOnlyHttp())
+                .filter(other -> tier.relatesTo(other, Clues::hasInCode))
+                .forEach(tier::call);
+    }
+
     private void completeBalancer(Tier balancer) {
         if (balancer.calls.isEmpty()) {
             uncalled(all).stream()
@@ -80,6 +89,7 @@ record Calls(List<Tier> all, List<Clues> services) {
         uncalled(all).stream()
                 .filter(other -> other.isApplication()
                         && !other.isStatic()
+                        && !other.mayBeStore()
                         && !other.reach().contains(gateway))
                 .filter(other ->
                         other.first().isBuilt() || Product.isOwnProgram(other.first()) || !other.calls.isEmpty())
@@ -90,9 +100,9 @@ record Calls(List<Tier> all, List<Clues> services) {
     /** An application may have the address of a database in its code. */
     private void completeApplication(Tier tier, List<Tier> unused) {
         boolean balanced = all.stream().anyMatch(caller -> caller.isBalancer() && caller.calls.contains(tier));
-        if (!(tier.first().isBuilt() || balanced || Product.isNamedLikeApplication(tier.first()))
+        if (!(tier.first().isBuilt() || balanced || Product.isOwnProgram(tier.first()))
                 || tier.isStatic()
-                || tier.calls.stream().anyMatch(Tier::isApplication)) {
+                || tier.calls.stream().anyMatch(called -> called.isApplication() && !called.mayBeStore())) {
             return;
         }
         boolean hasNone = tier.calls.isEmpty();

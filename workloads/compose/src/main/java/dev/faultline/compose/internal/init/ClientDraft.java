@@ -18,10 +18,8 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         Tier served = guess.served();
         Optional<String> known = served.setting("client");
         if (guess.isSharded(served)) {
-            lines.comment(
-                    "Fill in your client: the nodes form a sharded cluster, and no built-in client follows redirects.");
-            lines.add("client", PROGRAM);
-        } else if (known.isPresent()) {
+            askForProgram("the nodes form a sharded cluster, and no built-in client follows redirects.");
+        } else if (known.isPresent() && !guess.hasOnlyTools()) {
             addKnown(
                     served,
                     served.matches("tls-when") || isSecure() ? known.get().replace("http:", "https:") : known.get());
@@ -31,15 +29,20 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
                 lines.comment(
                         "To do: add the setting tls, with the server's name and the certificate of its authority.");
             }
-            lines.comment(
-                    "Guess: a GET of this URL succeeds while the system works. Set a path that uses the database.");
             lines.comment(PROBE_ONLY);
-            lines.add("client", (secure ? "https" : "http") + "://{host}:{port}" + healthPath(served));
+            lines.guessed(
+                    "client",
+                    (secure ? "https" : "http") + "://{host}:{port}" + healthPath(served),
+                    "a GET succeeds while the system works. Set a path that uses the database.");
         } else {
-            lines.comment("Fill in your client: a command as a list of strings, or a URL for a built-in client,"
-                    + " such as redis://{host}:{port}.");
-            lines.add("client", PROGRAM);
+            askForProgram(
+                    "a command as a list of strings, or a URL for a built-in client, such as redis://{host}:{port}.");
         }
+    }
+
+    private void askForProgram(String explanation) {
+        lines.warn("Fill in your client: " + explanation);
+        lines.guessed("client", PROGRAM, explanation);
     }
 
     private void addKnown(Tier served, String url) {
@@ -53,17 +56,18 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
             lines.comment(
                     "To do: add the connection settings that the server requires, such as password, sslmode and sslrootcert.");
         } else if (credentials.lacksPassword(url)) {
-            lines.comment(
-                    "Fill in the settings user and password as the server requires. Its variables have no password.");
+            lines.warn("Fill in the settings user and password as the server requires. Its settings have no password.");
         } else {
             lines.comment("The client: a URL for a built-in client, or a command as a list of strings.");
         }
-        lines.add("client", credentials.in(url));
-        credentials.user(url).ifPresent(user -> lines.add("user", user));
-        credentials.reference(url).ifPresent(reference -> lines.add("password", reference));
+        lines.guessed("client", credentials.in(url), "the servers accept this client and its login, if any.");
+        credentials.user(url).ifPresent(user -> lines.guessed("user", user, "the administrator."));
+        credentials
+                .reference(url)
+                .ifPresent(reference -> lines.guessed("password", reference, "that user's password."));
         served.setting("options")
-                .ifPresent(options ->
-                        lines.add("options", options.replace("{nodes}", String.valueOf(served.containers()))));
+                .map(options -> options.replace("{nodes}", String.valueOf(served.containers())))
+                .ifPresent(options -> lines.guessed("options", options, "usual for this product."));
     }
 
     private boolean isSecure() {

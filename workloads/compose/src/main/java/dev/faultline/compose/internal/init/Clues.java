@@ -1,11 +1,13 @@
 package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.Environment;
+import dev.faultline.compose.internal.MountPoint;
 import dev.faultline.compose.internal.Program;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,9 +23,10 @@ final class Clues {
 
     /** What precedes a host name in URLs, lists, variables and the directives of servers. */
     private static final String BEFORE_HOST = "(?://|@|,|\\bserver (?:\\S+ )?|(?:_pass|_proxy|replicaof|slaveof) "
-            + "|(?i:host|addr|server|node|seed|source)\\w{0,20}(?:=|: ))";
+            + "|(?i:host|addr|server|node|seed|source|url|uri|endpoint|broker)\\w{0,20}(?:=|: ))";
 
     private final Service service;
+    private final Setting builder;
     private final String fullImage;
     private final String image;
     private final String source;
@@ -33,18 +36,22 @@ final class Clues {
     private final Pattern host;
     private final Pattern address;
     private final Pattern hostAndPort;
+    private final Pattern addressInCode;
+    private final List<Path> files;
+    private final String code;
 
-    Clues(Service service, Setting top) {
+    Clues(Service service, Collection<Service> all, Setting top) {
         Setting at = service.at();
-        Dockerfile dockerfile = Dockerfile.of(at);
+        this.builder = builder(at, all);
+        Dockerfile dockerfile = Dockerfile.of(builder);
         String given = at.get("image", Setting::text).orElse("");
         String full = (dockerfile.base().isEmpty() ? given : dockerfile.base()).toLowerCase(Locale.ROOT);
         this.service = service;
         this.fullImage = full;
         this.image = lastPart(full);
-        this.source = Dockerfile.context(at)
-                .map(folder -> source(at, folder) + " " + lastPart(given))
-                .orElse("")
+        this.source = Dockerfile.context(builder)
+                .map(folder -> source(builder, folder) + " " + lastPart(given))
+                .orElseGet(() -> Product.isRuntime(image) ? mountedProgram(at) : "")
                 .toLowerCase(Locale.ROOT);
         this.command = Stream.concat(
                         words(at, "entrypoint", dockerfile, "ENTRYPOINT"), words(at, "command", dockerfile, "CMD"))
@@ -54,13 +61,23 @@ final class Clues {
                 "name " + name().toLowerCase(Locale.ROOT), "image " + full, "source " + source, "command " + command));
         at.get("healthcheck").ifPresent(check -> lines.add("health " + check.plain()));
         service.needs().forEach(need -> lines.add("needs " + need.service()));
-        Stream.of(Environment.variables(at), at.get("labels", Program::pairs).orElse(Map.of()))
+        List<Path> own = mounted(at).toList();
+        this.code = Code.in(
+                codeDirectories(builder, image),
+                all.stream()
+                        .flatMap(other -> mounted(other.at()))
+                        .filter(path -> !own.contains(path))
+                        .toList());
+        Stream.of(usedVariables(all), at.get("labels", Program::pairs).orElse(Map.of()))
                 .forEach(pairs -> new TreeMap<>(pairs).forEach((name, value) -> lines.add(name + "=" + value)));
-        dockerfile.arguments("ENV").forEach(variable -> lines.add(variable.replaceFirst("^(\\w+) ", "$1=")));
+        dockerfile.variables().forEach((name, value) -> lines.add(name + "=" + value));
         Stream.of("RUN", "COPY")
                 .forEach(kind -> dockerfile.arguments(kind).forEach(words -> lines.add(kind + " " + words)));
         ConfigFiles.mounts(at).forEach(mount -> lines.add("mount " + mount.target()));
-        lines.add(ConfigFiles.of(at, top, dockerfile, command));
+        this.files = ConfigFiles.of(at, builder, top, command);
+        Stream.concat(files.stream().map(ConfigFiles::read), ConfigFiles.inline(at, top))
+                .flatMap(ConfigFiles::lines)
+                .forEach(lines::add);
         this.text = String.join("\n", lines).replaceAll("[\"']", "").replaceAll("[ \\t]+", " ");
         this.ports = service.ports().isEmpty()
                 ? ports(NUMBER, dockerfile.arguments("EXPOSE").collect(Collectors.joining(" ")))
@@ -70,6 +87,73 @@ final class Clues {
         this.hostAndPort = Pattern.compile("(?<![\\w.-])" + names + ":(\\d{1,5})\\b(?!@)");
         this.address =
                 Pattern.compile(hostAndPort + "|" + BEFORE_HOST + names + "(?![\\w.-]|:[^\\s@/,]*@)|=" + names + ",");
+        this.addressInCode = Pattern.compile("(?i)(?:(?:://|://\\S{1,80}@|(?:host|server)\\w{0,9}(?:=|: ?|,\\s?))"
+                + names + "(?![\\w.(-]|:[^\\s@/,]*@)|(?<![\\w.-])" + names + ":\\d{2,5}\\b)");
+    }
+
+    /** An env file that different programs share has the addresses of all, so the program's code or its dependencies decide. */
+    private Map<String, String> usedVariables(Collection<Service> all) {
+        Map<String, String> variables = new TreeMap<>(Environment.variables(service.at()));
+        Optional<List<String>> envFiles = service.at().get("env_file").map(Clues::paths);
+        boolean shared = envFiles.isPresent()
+                && all.stream()
+                        .filter(other -> !stem(other.name()).equals(stem()))
+                        .anyMatch(other ->
+                                envFiles.equals(other.at().get("env_file").map(Clues::paths)));
+        if (shared
+                && Product.isOwnProgram(this)
+                && !(code.isEmpty() && service.needs().isEmpty())) {
+            Map<String, String> inline =
+                    service.at().get("environment", Program::pairs).orElse(Map.of());
+            variables
+                    .keySet()
+                    .removeIf(name -> !inline.containsKey(name) && !code.contains(name) && !name.equals("PORT"));
+        }
+        return variables;
+    }
+
+    private static List<String> paths(Setting envFiles) {
+        return envFiles.each().stream()
+                .map(file -> (file.isText() ? file : file.need("path"))
+                        .path()
+                        .normalize()
+                        .toString())
+                .toList();
+    }
+
+    /** The service that builds its image, or else the service itself. */
+    private static Setting builder(Setting service, Collection<Service> all) {
+        Optional<String> image = service.get("image", Setting::text);
+        return Stream.concat(
+                        Stream.of(service),
+                        all.stream()
+                                .map(Service::at)
+                                .filter(other -> image.isPresent() && image.equals(other.get("image", Setting::text))))
+                .filter(one -> one.get("build").isPresent())
+                .findFirst()
+                .orElse(service);
+    }
+
+    /** An image such as {@code node} runs whatever is mounted into it. */
+    private static String mountedProgram(Setting service) {
+        return Stream.concat(
+                        mounted(service)
+                                .map(path -> String.valueOf(path.normalize().getFileName())),
+                        service.get("working_dir", Setting::text).stream())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Stream<Path> mounted(Setting service) {
+        return ConfigFiles.mounts(service).stream()
+                .filter(mount -> mount.kind().equals("bind") && !mount.target().matches(".*(?:data|logs?)"))
+                .map(MountPoint::path);
+    }
+
+    private static List<Path> codeDirectories(Setting service, String image) {
+        return Dockerfile.path(service)
+                .map(Path::getParent)
+                .map(List::of)
+                .orElseGet(() -> Product.isRuntime(image) ? mounted(service).toList() : Code.namedAfter(service));
     }
 
     private static String lastPart(String image) {
@@ -115,7 +199,11 @@ final class Clues {
 
     /** Its name without what distinguishes replicas, as in {@code app-2} and {@code app-blue}. */
     String stem() {
-        return name().replaceFirst("(?:[-_.]n)?[-_.]?\\d+$|[-_.](?:[a-z]|one|two|three|four|five|blue|green)$", "");
+        return stem(name());
+    }
+
+    private static String stem(String name) {
+        return name.replaceFirst("(?:[-_.]n)?[-_.]?\\d+$|[-_.](?:[a-z]|one|two|three|four|five|blue|green)$", "");
     }
 
     /** The last part of the name of its image, or of its Dockerfile's base image, in lower case. */
@@ -128,7 +216,7 @@ final class Clues {
         return fullImage;
     }
 
-    /** For a service that is built, the names of its directory, its Dockerfile and the resulting image. */
+    /** What tells its program from others with the same base image: its directory, Dockerfile and image, or its mounts. */
     String source() {
         return source;
     }
@@ -147,8 +235,31 @@ final class Clues {
         return ports;
     }
 
+    /** Its configuration files. */
+    List<Path> files() {
+        return files;
+    }
+
+    /** The lines of its program's source code that may have an address or a port. */
+    String code() {
+        return code;
+    }
+
+    boolean hasInCode(Clues other) {
+        return !equals(other) && other.addressInCode.matcher(code).find();
+    }
+
     boolean isBuilt() {
-        return service.at().get("build").isPresent();
+        return builder.get("build").isPresent();
+    }
+
+    /** The value that its Dockerfile gives a variable; empty if there is none. */
+    String builtIn(String variable) {
+        return Dockerfile.of(builder).variables().getOrDefault(variable, "");
+    }
+
+    Optional<Path> dockerfile() {
+        return Dockerfile.path(builder);
     }
 
     boolean says(Pattern pattern) {

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the configuration that a service gets from files. A file that cannot be read counts as empty. */
@@ -28,36 +27,45 @@ final class ConfigFiles {
 
     private ConfigFiles() {}
 
-    /** The text of mounted files, of {@code configs} and of files that the Dockerfile copies, without comments. */
-    static String of(Setting service, Setting top, Dockerfile dockerfile, String command) {
-        List<String> texts = new ArrayList<>();
+    /** The mounted files, the files of {@code configs}, and those that the Dockerfile copies. */
+    static List<Path> of(Setting service, Setting builder, Setting top, String command) {
+        List<Path> files = new ArrayList<>();
         for (MountPoint mount : mounts(service)) {
-            if (mount.kind().equals("bind")) {
-                texts.add(read(mount.path()));
+            boolean idle = mount.target().matches("(?!.*initdb).*\\.js")
+                    && !command.contains(mount.target().replaceFirst(".*/", ""));
+            if (mount.kind().equals("bind") && !idle) {
+                files.add(mount.path());
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
-                texts.add(inDirectory(mount.path(), configures ? 2 : 1, configures ? SETTINGS : CONFIG, command));
+                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, configures ? SETTINGS : CONFIG, command));
             }
         }
-        for (Setting used : service.get("configs").map(Setting::items).orElse(List.of())) {
-            String name = (used.isText() ? used : used.need("source")).text();
-            top.get("configs").flatMap(all -> all.get(name)).ifPresent(config -> {
-                config.get("content", Setting::text).ifPresent(texts::add);
-                config.get("file", Setting::path).map(ConfigFiles::read).ifPresent(texts::add);
-            });
-        }
+        configs(service, top)
+                .forEach(config -> config.get("file", Setting::path).ifPresent(files::add));
         Path project = service.project().folder().toAbsolutePath().normalize();
-        Optional<Path> context = Dockerfile.context(service);
-        context.ifPresent(folder -> dockerfile
+        Optional<Path> context = Dockerfile.context(builder);
+        context.ifPresent(folder -> Dockerfile.of(builder)
                 .copied()
                 .flatMap(source -> resolve(folder, source.replaceFirst("/?[^/]*\\*.*", "")).stream())
                 // A copy of the whole project has the other services' files too.
                 .filter(source -> !project.startsWith(source.toAbsolutePath()))
-                .forEach(source -> texts.add(copied(source, command))));
-        if (context.isEmpty() && texts.stream().allMatch(String::isEmpty)) {
+                .forEach(source -> files.addAll(copied(source, command))));
+        files.removeIf(file -> !Files.isRegularFile(file));
+        if (context.isEmpty() && files.isEmpty()) {
             // An image that is built separately often has its sources in a directory with the service's name.
-            texts.add(inDirectory(service.project().path(service.name()), 1, CONFIG, command));
+            files.addAll(inDirectory(service.project().path(service.name()), 1, CONFIG, command));
         }
-        return texts.stream().distinct().flatMap(ConfigFiles::lines).collect(Collectors.joining("\n"));
+        return files.stream().distinct().toList();
+    }
+
+    /** The texts of the {@code configs} that are written in the Compose file. */
+    static Stream<String> inline(Setting service, Setting top) {
+        return configs(service, top).flatMap(config -> config.get("content", Setting::text).stream());
+    }
+
+    private static Stream<Setting> configs(Setting service, Setting top) {
+        return service.get("configs").map(Setting::items).orElse(List.of()).stream()
+                .map(used -> (used.isText() ? used : used.need("source")).text())
+                .flatMap(name -> top.get("configs").flatMap(all -> all.get(name)).stream());
     }
 
     static List<MountPoint> mounts(Setting service) {
@@ -81,16 +89,16 @@ final class ConfigFiles {
         }
     }
 
-    private static String copied(Path source, String command) {
+    private static List<Path> copied(Path source, String command) {
         return String.valueOf(source.getFileName()).matches(SETTINGS + "|.*\\.sh")
-                ? read(source)
+                ? List.of(source)
                 : inDirectory(source, 1, CONFIG, command);
     }
 
     /** The files in a directory whose names match, and the scripts in it that the command names. */
-    private static String inDirectory(Path directory, int depth, String names, String command) {
+    private static List<Path> inDirectory(Path directory, int depth, String names, String command) {
         if (!Files.isDirectory(directory)) {
-            return "";
+            return List.of();
         }
         try (Stream<Path> files = Files.walk(directory, depth)) {
             return files.filter(file -> {
@@ -99,10 +107,9 @@ final class ConfigFiles {
                     })
                     .sorted()
                     .limit(FILES_MAX)
-                    .map(ConfigFiles::read)
-                    .collect(Collectors.joining("\n"));
+                    .toList();
         } catch (IOException | UncheckedIOException e) {
-            return "";
+            return List.of();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,28 +20,36 @@ import java.util.stream.Stream;
  * The user, password and database that a service gets through its variables.
  *
  * @param tier the servers; their product may name the variables for a client whose URL takes no login
+ * @param login the tier that checks the login: the servers, or a balancer with users of its own
  * @param inline the variables whose values are in the Compose file, as they are written there
  * @param given all variables of its containers, including those from env files
  */
-record Credentials(Tier tier, String service, Map<String, String> inline, Map<String, String> given) {
+record Credentials(Tier tier, Tier login, String service, Map<String, String> inline, Map<String, String> given) {
+
+    /** Stands for a password in a configuration that is itself the value of a variable. */
+    private static final String EMBEDDED = "";
 
     private static final Pattern OF_REDIS =
             Pattern.compile("--requirepass\\s+(?:\"([^\"]+)\"|'([^']+)'|((?:\\$\\{[^}]*}|[^\\s\"'])++))");
     private static final Pattern LOGIN =
             Pattern.compile("requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|keyFile|authorization(?:: enabled| ?\\{)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+).*");
+    private static final Pattern OF_ADMINISTRATOR =
+            Pattern.compile("(?!.*REPL)(?:\\w+_)?(?:SU|SUPER_?USER|POSTGRES|PG)_?(?:PASS|PASSWD|PASSWORD|PWD)");
     private static final Pattern NO_LOGIN = Pattern.compile("(?i)ALLOW_EMPTY|AUTH_METHOD=trust");
 
     /** @param source the text of the file that gets the section; a value from another file must not be copied to it */
-    static Credentials of(Tier tier, Setting written, String source) {
+    static Credentials of(Tier tier, Tier entry, Setting written, String source) {
+        Tier login = entry.matches("user-from") ? entry : tier;
         String client = tier.setting("client").orElse("");
         return Stream.concat(Stream.of(tier.primary()), tier.members.stream())
-                .map(member -> of(tier, member.service(), written, source))
+                .map(member -> of(tier, login, member.service(), written, source))
                 .max(Comparator.comparing(
                         found -> found.passwordVariable(client).isPresent()))
                 .orElseThrow();
     }
 
-    private static Credentials of(Tier tier, Service service, Setting written, String source) {
+    private static Credentials of(Tier tier, Tier login, Service service, Setting written, String source) {
         Setting found = written.need("services").need(service.name());
         Map<String, String> inline =
                 new HashMap<>(found.get("environment", Program::pairs).orElse(Map.of()));
@@ -55,32 +64,51 @@ record Credentials(Tier tier, String service, Map<String, String> inline, Map<St
                         .map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
         // With two dollar signs, the container's shell fills in one of its own variables.
         required.filter(value -> !value.startsWith("$$")).ifPresent(value -> inline.put("REDIS_PASSWORD", value));
-        return new Credentials(tier, service.name(), inline, Environment.variables(service.at()));
+        found.get("environment", Program::pairs).orElse(Map.of()).values().stream()
+                .flatMap(value -> tier.patterns("password-from")
+                        .flatMap(from -> from.matcher(value).results()))
+                .map(match -> match.group(1))
+                .filter(source::contains)
+                .findFirst()
+                .ifPresent(value -> inline.put(EMBEDDED, value));
+        return new Credentials(tier, login, service.name(), inline, Environment.variables(service.at()));
     }
 
     /** Fills them into a product's client URL, as it is to stand in the file. */
     String in(String client) {
         String password = passwordVariable(client).map(inline::get).orElse("");
-        String user = value("PATRONI_SUPERUSER_USERNAME", "POSTGRES_USER", "POSTGRESQL_USERNAME")
+        String user = superuser()
+                .or(() -> value("POSTGRES_USER", "POSTGRESQL_USERNAME"))
                 .map(Credentials::encoded)
                 .orElse("postgres");
         String database = value("POSTGRES_DB", "POSTGRESQL_DATABASE")
                 .map(Credentials::encoded)
-                .orElse(value("PATRONI_SUPERUSER_USERNAME").isPresent() ? "postgres" : user);
+                .orElse(superuser().isPresent() ? "postgres" : user);
         // The MariaDB driver does not decode its URL.
         String mariadb = value("MARIADB_DATABASE", "MYSQL_DATABASE")
                         .map(name -> name + "?")
                         .orElse("faultline?createDatabaseIfNotExist=true&")
-                + "user=" + mariaDbUser().orElse("root") + (password.isEmpty() ? "" : "&password=" + password);
+                + "user=" + configuredUser().or(this::mariaDbUser).orElse("root")
+                + (password.isEmpty() ? "" : "&password=" + password);
         String postgres = database + "?user=" + user + (password.isEmpty() ? "" : "&password=" + encoded(password));
         return quoted(client.replace("{login}", password.isEmpty() ? "" : ":" + encoded(password) + "@")
                 .replace("{mariadb}", mariadb)
                 .replace("{database}", postgres));
     }
 
+    private Optional<String> superuser() {
+        return value("PATRONI_SUPERUSER_USERNAME").or(this::configuredUser);
+    }
+
+    private Optional<String> configuredUser() {
+        return login.patterns("user-from")
+                .flatMap(from -> login.primary().find(from).stream())
+                .findFirst();
+    }
+
     /** The value of the setting {@code user}, for a client whose URL takes no login. */
     Optional<String> user(String client) {
-        return passwordVariable(client)
+        return reference(client)
                 .flatMap(name -> value(tier.words("user-variables").toArray(String[]::new))
                         .or(() -> tier.setting("user")))
                 .map(Credentials::quoted);
@@ -90,7 +118,42 @@ record Credentials(Tier tier, String service, Map<String, String> inline, Map<St
     Optional<String> reference(String client) {
         return passwordVariable(client)
                 .filter(name -> !inline.containsKey(name) || isBesideUrl())
-                .map(name -> "{service: " + service + ", variable: " + name + "}");
+                .map(name -> "{service: " + service + ", variable: " + name + "}")
+                .or(() -> passwordVariable(client).isPresent() ? Optional.empty() : inFile(client));
+    }
+
+    /** A reference to a password in a configuration file or in the Dockerfile. */
+    private Optional<String> inFile(String client) {
+        Path project = tier.primary().service().at().project().folder().toAbsolutePath();
+        Stream<Configured> built = tier.primary().dockerfile().stream()
+                .flatMap(file -> passwordVariables(client).stream()
+                        .flatMap(name ->
+                                find(file, Pattern.compile("(?m)^[^#\\n]*\\b" + name + "[= ][\"']?([^\\s\"']+)"))));
+        return Stream.concat(configured(), built)
+                .filter(found -> !found.value().matches("[${<].*"))
+                .map(found -> "{file: "
+                        + inQuotes(project.relativize(found.file().toAbsolutePath())
+                                .toString()) + ", pattern: "
+                        + inQuotes(found.pattern().pattern()) + "}")
+                .findFirst();
+    }
+
+    private record Configured(Path file, Pattern pattern, String value) {}
+
+    private Stream<Configured> configured() {
+        return login.primary().files().stream()
+                .flatMap(file -> login.patterns("password-from").flatMap(pattern -> find(file, pattern)));
+    }
+
+    private static Stream<Configured> find(Path file, Pattern pattern) {
+        return pattern.matcher(ConfigFiles.read(file))
+                .results()
+                .limit(1)
+                .map(match -> new Configured(file, pattern, match.group(1)));
+    }
+
+    private static String inQuotes(String text) {
+        return "'" + text.replace("'", "''").replace("$", "$$") + "'";
     }
 
     /** Whether the server probably requires a password that its variables do not have. */
@@ -99,11 +162,18 @@ record Credentials(Tier tier, String service, Map<String, String> inline, Map<St
         boolean required = (client.contains("{login}") || isBesideUrl())
                 ? server.says(LOGIN)
                 : !passwordVariables(client).isEmpty() && !server.says(NO_LOGIN);
-        return required && passwordVariable(client).isEmpty();
+        return required && passwordVariable(client).isEmpty() && inFile(client).isEmpty();
     }
 
     private Optional<String> passwordVariable(String client) {
-        return passwordVariables(client).stream()
+        Stream<String> filledIn = configured()
+                .flatMap(found -> VARIABLE.matcher(found.value()).results())
+                .map(match -> match.group(1));
+        Stream<String> likely = given.keySet().stream()
+                .filter(name -> client.contains("{database}")
+                        && OF_ADMINISTRATOR.matcher(name).matches());
+        return Stream.of(filledIn, passwordVariables(client).stream(), Stream.of(EMBEDDED), likely)
+                .flatMap(names -> names)
                 .filter(name -> !given.getOrDefault(name, "").isEmpty()
                         || (inline.containsKey(name) && !isBesideUrl())
                         || given.getOrDefault(name + "_FILE", "").startsWith("/run/secrets/"))
@@ -115,6 +185,9 @@ record Credentials(Tier tier, String service, Map<String, String> inline, Map<St
     }
 
     private List<String> passwordVariables(String client) {
+        if (!login.equals(tier)) {
+            return List.of();
+        }
         if (client.contains("{login}")) {
             return List.of("REDIS_PASSWORD", "VALKEY_PASSWORD");
         }
@@ -139,8 +212,9 @@ record Credentials(Tier tier, String service, Map<String, String> inline, Map<St
 
     private Optional<String> value(String... names) {
         return Stream.of(names)
-                .map(name ->
-                        inline.getOrDefault(name, given.getOrDefault(name, "").replace("$", "$$")))
+                .map(name -> inline.getOrDefault(
+                        name,
+                        given.getOrDefault(name, tier.primary().builtIn(name)).replace("$", "$$")))
                 .filter(value -> !value.isEmpty())
                 .findFirst();
     }

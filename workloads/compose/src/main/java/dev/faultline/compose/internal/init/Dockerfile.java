@@ -2,9 +2,11 @@ package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.Program;
 import dev.faultline.compose.yaml.Setting;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,14 +25,13 @@ record Dockerfile(String base, List<String> lines) {
     private static final Dockerfile NONE = new Dockerfile("", List.of());
     private static final Pattern FROM = Pattern.compile("(?i)FROM (?:--\\S+ )?(\\S+)(?: AS (\\S+))?.*");
     private static final Pattern ARG = Pattern.compile("(?i)ARG (\\w+)=\"?([^\\s\"]+).*");
+    private static final Pattern ASSIGNMENT = Pattern.compile("([\\w.]+)=(.*?)(?= [\\w.]+=|$)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)}?");
 
     static Dockerfile of(Setting service) {
         Optional<Setting> build = service.get("build").filter(Setting::hasEntries);
         String text = build.flatMap(settings -> settings.get("dockerfile_inline", Setting::text))
-                .or(() -> context(service)
-                        .flatMap(folder -> ConfigFiles.resolve(folder, name(service)))
-                        .map(ConfigFiles::read))
+                .or(() -> path(service).map(ConfigFiles::read))
                 .orElse("");
         Map<String, String> arguments = new HashMap<>(
                 build.flatMap(settings -> settings.get("args", Program::pairs)).orElse(Map.of()));
@@ -49,6 +50,7 @@ record Dockerfile(String base, List<String> lines) {
                 stages.put(key(String.valueOf(from.group(2))), stage);
             } else if (!stages.isEmpty()) {
                 stage.lines().add(line);
+                arguments.putAll(new Dockerfile("", List.of(line)).variables());
             }
         }
         return build.flatMap(settings -> settings.get("target", Setting::text))
@@ -61,6 +63,12 @@ record Dockerfile(String base, List<String> lines) {
                 .filter(Setting::hasEntries)
                 .flatMap(build -> build.get("dockerfile", Setting::text))
                 .orElse("Dockerfile");
+    }
+
+    static Optional<Path> path(Setting service) {
+        return context(service)
+                .flatMap(folder -> ConfigFiles.resolve(folder, name(service)))
+                .map(file -> Files.exists(file) ? file : file.resolveSibling("dockerfile"));
     }
 
     static Optional<Path> context(Setting service) {
@@ -90,6 +98,17 @@ record Dockerfile(String base, List<String> lines) {
                 .map(line -> line.substring(instruction.length())
                         .replaceAll("[\\[\\]\",\\s]+", " ")
                         .strip());
+    }
+
+    /** The variables that it sets, as in {@code ENV A=1 B=2} or {@code ENV A 1}. */
+    Map<String, String> variables() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        arguments("ENV")
+                .flatMap(words -> ASSIGNMENT
+                        .matcher(words.replaceFirst("^(\\w+) ", "$1="))
+                        .results())
+                .forEach(match -> variables.put(match.group(1), match.group(2).strip()));
+        return variables;
     }
 
     /** The paths in the build context that it copies into the image. */

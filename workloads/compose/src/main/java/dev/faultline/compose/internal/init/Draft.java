@@ -34,9 +34,10 @@ public final class Draft {
      * @param source the text of the file that gets the section
      */
     public static String of(Collection<Service> services, Setting top, Setting written, String source) {
-        Guess guess = Guess.of(
-                services.stream().map(service -> new Clues(service, top)).toList());
-        return new Draft(guess).write(Credentials.of(guess.served(), written, source));
+        Guess guess = Guess.of(services.stream()
+                .map(service -> new Clues(service, services, top))
+                .toList());
+        return new Draft(guess).write(Credentials.of(guess.served(), guess.entry(), written, source));
     }
 
     private boolean isOtherService(String name, Tier tier) {
@@ -56,10 +57,10 @@ public final class Draft {
             addTier(guess.entry());
         } else {
             if (!guess.rivals().isEmpty()) {
-                lines.comment("Guess: clients connect to this group, and not to "
+                lines.warn("Guess: clients connect to this group, and not to "
                         + guess.rivals().stream().map(this::name).collect(Collectors.joining(" or ")) + ".");
             }
-            lines.add("entry", name(guess.entry()));
+            lines.guessed("entry", name(guess.entry()), "clients connect to this group.");
             markUncalled();
             lines.nest("groups", () -> guess.tiers().forEach(tier -> lines.nest(name(tier), () -> addTier(tier))));
         }
@@ -83,14 +84,14 @@ public final class Draft {
 
     private void addTier(Tier tier) {
         if (tier.maySplit()) {
-            lines.comment("Guess: these services " + (tier.isStore() ? "form one cluster" : "do the same job")
+            lines.warn("Guess: these services " + (tier.isStore() ? "form one cluster" : "do the same job")
                     + ". If they do not, split the group.");
         } else if (tier.members.stream().map(Clues::image).distinct().count() > 1) {
-            lines.comment("Guess: these services do the same job, although their images differ.");
+            lines.warn("Guess: these services do the same job, although their images differ.");
         } else {
             explain("The services that Faultline injects faults into.");
         }
-        lines.add("nodes", list(tier.members.stream().map(Clues::name)));
+        addNodes(tier);
         List<Integer> ports = addPort(tier);
         addPeerPorts(tier);
         addQuorum(tier);
@@ -102,32 +103,51 @@ public final class Draft {
                 if (probed.size() > 1) {
                     lines.comment("To do: make all nodes answer the leader probe on the same port.");
                 }
-                lines.add(
+                lines.guessed(
                         "leader",
-                        leader.replace("{ports}", join(probed.isEmpty() ? ports : probed.subList(0, 1), " ")));
+                        leader.replace("{ports}", join(probed.isEmpty() ? ports : probed.subList(0, 1), " ")),
+                        "the usual probe.");
             });
         }
         tier.data().ifPresent(folder -> {
             explain("The directory that holds all data. Disk faults need it.");
-            lines.add("data", Credentials.quoted(folder.replace("$", "$$")));
+            lines.guessed("data", Credentials.quoted(folder.replace("$", "$$")), "this mount holds all data.");
         });
+    }
+
+    private void addNodes(Tier tier) {
+        String nodes = list(tier.members.stream().map(Clues::name));
+        if (tier.members.size() > 1) {
+            lines.add("nodes", nodes, tier.isDeclared(guess.services()), tier.isStore() ? "one cluster." : "replicas.");
+        } else {
+            List<String> alike = guess.tiers().stream()
+                    .filter(other -> !other.equals(tier) && other.resembles(tier))
+                    .map(this::name)
+                    .toList();
+            lines.add("nodes", nodes, alike.isEmpty(), "not a replica of " + String.join(" or ", alike) + ".");
+        }
     }
 
     /** Returns the different ports of the members. */
     private List<Integer> addPort(Tier tier) {
+        if (guess.tiers().stream()
+                .anyMatch(caller -> caller.calls.contains(tier) && Routes.usesOnlySockets(caller.first()))) {
+            lines.guessed("port", "none", "it listens on a Unix socket.");
+            return List.of();
+        }
         Map<String, PortGuess> ports = new LinkedHashMap<>();
         tier.members.forEach(member -> PortGuess.of(member, tier, guess.tiers(), guess.services())
                 .ifPresent(port -> ports.put(member.name(), port)));
         if (ports.isEmpty()) {
             boolean entry = tier.equals(guess.entry());
             if (entry || (!tier.isStore() && !Calls.uncalled(guess.tiers()).contains(tier))) {
-                lines.comment("Fill in the port that " + (entry ? "clients" : "other groups") + " connect to.");
+                lines.warn("Fill in the port that " + (entry ? "clients" : "other groups") + " connect to.");
             }
-            lines.add("port", entry ? "8080" : "none");
+            lines.guessed("port", entry ? "8080" : "none", "it serves no requests.");
             return List.of();
         }
         if (ports.size() < tier.members.size() || ports.values().stream().anyMatch(PortGuess::doubtful)) {
-            lines.comment("Guess: this is the port that serves requests.");
+            lines.warn("Guess: this is the port that serves requests.");
         } else {
             explain("The port that clients connect to.");
         }
@@ -138,7 +158,9 @@ public final class Draft {
                 .map(member -> member.name() + ": "
                         + ports.getOrDefault(member.name(), first).number())
                 .collect(Collectors.joining(", ", "{", "}"));
-        lines.add("port", numbers.size() == 1 ? String.valueOf(first.number()) : each);
+        boolean stated = tier.members.stream()
+                .allMatch(member -> ports.getOrDefault(member.name(), first).isStated(member, tier, guess.tiers()));
+        lines.add("port", numbers.size() == 1 ? String.valueOf(first.number()) : each, stated, "the likeliest port.");
         return numbers;
     }
 
@@ -146,17 +168,16 @@ public final class Draft {
         List<Integer> ports = tier.ports("peer-port");
         if (!ports.isEmpty()) {
             explain("The port on which nodes connect to each other.");
-            lines.add("peer-ports", ports.size() == 1 ? join(ports, "") : "[" + join(ports, ", ") + "]");
+            String value = ports.size() == 1 ? join(ports, "") : "[" + join(ports, ", ") + "]";
+            lines.add("peer-ports", value, tier.allMatch("peer-port-from"), "the usual port.");
         }
     }
 
     private void addQuorum(Tier tier) {
         QuorumGuess quorum = QuorumGuess.of(tier, guess);
-        // In a group of two, the default is not a majority.
-        boolean isDefault = quorum.equals(QuorumGuess.MAJORITY) && (names.size() == 1 || tier.containers() != 2);
-        if (tier.containers() > 1 && !isDefault) {
-            quorum.assumption().ifPresent(assumption -> lines.comment("Guess: " + assumption));
-            lines.add("quorum", quorum.value());
+        if (tier.containers() > 1) {
+            quorum.assumption().ifPresent(assumption -> lines.warn("Guess: " + assumption));
+            lines.guessed("quorum", quorum.value(), "usual for this product.");
         }
     }
 
@@ -171,22 +192,34 @@ public final class Draft {
                         "Guess: it cannot serve without " + name(called) + ". If that is only a cache, remove it.");
             }
         }
+        // A file can say that a service has an address, but only a balancer's says that the service needs it.
+        boolean routed = tier.isBalancer()
+                && tier.calls.stream().allMatch(called -> tier.relatesTo(called, Routes::forwardsTo))
+                && tier.calls.size() == 1;
+        boolean mayCall = !tier.isStore()
+                && guess.tiers().stream().anyMatch(other -> !other.reach().contains(tier));
         if (!tier.calls.isEmpty()) {
-            lines.add("calls", list(tier.calls.stream().map(this::name)));
+            String these = tier.calls.size() == 1 ? "this group" : "these groups";
+            lines.add(
+                    "calls", list(tier.calls.stream().map(this::name)), routed, "it needs " + these + " and no other.");
+        } else if (mayCall) {
+            lines.comment("Guess: it needs no other group.");
         }
     }
 
     private void addSetup() {
         guess.setup().ifPresent(service -> {
-            lines.comment("Guess: this service sets up the running nodes and exits.");
-            lines.add("once", "{service: " + service.name() + "}");
+            lines.guessed("once", "{service: " + service.name() + "}", "it sets up the running nodes and exits.");
         });
         if (guess.setupSteps().isEmpty()) {
             guess.tiers().stream()
-                    .filter(tier -> tier.matches("setup-when") && !guess.mentions(tier.words("set-up-with")))
-                    .flatMap(tier -> tier.setting("setup").stream())
-                    .distinct()
-                    .forEach(step -> lines.comment("To do: add the setting once, with a command that " + step));
+                    .filter(tier -> tier.matches("setup-when"))
+                    .flatMap(tier -> tier.setting("setup").stream()
+                            .map(step -> guess.mentions(tier.words("set-up-with"))
+                                    ? "Guess: once is not needed, because a service already " + step
+                                    : "To do: add the setting once, with a command that " + step))
+                    .findFirst()
+                    .ifPresent(lines::comment);
         }
     }
 

@@ -30,10 +30,12 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         List<Clues> lasting = running.stream()
                 .filter(service -> !auxiliaries.contains(service))
                 .toList();
-        List<Tier> all = Tier.of(!lasting.isEmpty() ? lasting : running.isEmpty() ? services : running, products);
+        List<Tier> all =
+                Tier.of(!lasting.isEmpty() ? lasting : running.isEmpty() ? services : running, services, products);
         new Calls(all, services).link();
         Tier entry = all.stream()
                 .max(Comparator.<Tier, Boolean>comparing(tier -> canBeEntry(tier, all, services))
+                        .thenComparing(tier -> isFront(tier, all))
                         .thenComparing(
                                 tier -> Tier.containers(tier.reach()) - (tier.isBalancer() ? tier.containers() - 1 : 0))
                         .thenComparing(tier -> !tier.first().service().ports().isEmpty())
@@ -58,6 +60,13 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 .toList();
         tiers.forEach(tier -> tier.calls.retainAll(tiers));
         return new Guess(services, auxiliaries, tiers, rivals);
+    }
+
+    /** Whether it forwards to applications, and only browsers call it. */
+    private static boolean isFront(Tier tier, List<Tier> all) {
+        return (tier.isGateway() || tier.isBalancer())
+                && tier.calls.stream().anyMatch(Tier::isApplication)
+                && all.stream().noneMatch(caller -> !caller.isStatic() && caller.calls.contains(tier));
     }
 
     /** Whether it is the user's own code, although requests from the entry do not reach it. */

@@ -1,7 +1,9 @@
 package dev.faultline.compose.internal.init;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,6 +17,13 @@ record PortGuess(int number, boolean doubtful) {
             "(?m)(?:^(?:bind|listen) (?:\\S*:)?"
                     + "|^(?:HTTP_|SERVER_|APP_|API_|LISTEN_|ASPNETCORE_HTTP_)?PORTS?=|_URLS=http://[+*0.]+:|^listen_port ?= ?"
                     + "|server\\.port=|^command .*?(?:--port[ =]|0\\.0\\.0\\.0:)|(?i:entrypoints?)\\.\\w+\\.address=:)(\\d{1,5})\\b");
+
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^(\\w+?)_+PORT=(\\d{1,5})$");
+    private static final Pattern FOREIGN = Pattern.compile(
+            "DB|DATA|SQL|^PG|POSTGRES|REDIS|MONGO|RABBIT|MQ|KAFKA|ELASTIC|CACHE|MAIL|SMTP|DEBUG|JMX|METRICS|MANAGEMENT");
+    private static final Pattern IN_CODE = Pattern.compile(
+            "(?im)(?:^server(?:\\.|:\\n)port(?:=|: )(?:\\$\\{\\w+:)?"
+                    + "|listen\\w*\\(:?|\\.run\\((?::|.*port=)|\\bPORT\\)? ?(?:\\|\\||\\?\\?|,) ?|^(?:const |let |var )?port=)(\\d{2,5})\\b");
 
     /** The settings of the other tiers and services of the file may name the port. */
     static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all, List<Clues> services) {
@@ -33,18 +42,56 @@ record PortGuess(int number, boolean doubtful) {
             return Optional.of(ofStore(service, tier, dialed, services)).filter(port -> port.number() > 0);
         }
         List<Integer> listens = service.portsAt(LISTENS);
-        List<Integer> both = listens.stream().filter(service.ports()::contains).toList();
+        List<Integer> variables = inVariables(service);
+        List<Integer> both = Stream.concat(listens.stream(), variables.stream())
+                .filter(service.ports()::contains)
+                .distinct()
+                .toList();
         List<Integer> published = service.service().ports();
         List<Integer> usual = tier.product.map(Product::port).stream().toList();
         List<Integer> routed = tier.isBalancer() ? Routes.ports(service) : List.of();
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
-        return Stream.of(set, dialed, routed, both, published, listens, service.ports())
+        return Stream.of(set, dialed, routed, both, published, listens, service.ports(), variables)
                 .filter(ports -> !ports.isEmpty())
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))
                 .map(port -> new PortGuess(port.number(), port.doubtful() || several))
-                .or(() -> usual.stream().findFirst().map(port -> new PortGuess(port, true)));
+                .or(() -> Stream.concat(usual.stream(), Clues.ports(IN_CODE, service.code()).stream())
+                        .findFirst()
+                        .map(port -> new PortGuess(port, true)));
+    }
+
+    /** The values of variables such as {@code UVICORN_PORT}, unless they seem to belong to another server. */
+    private static List<Integer> inVariables(Clues service) {
+        String name = service.name().toUpperCase(Locale.ROOT).replace('-', '_');
+        List<MatchResult> own = VARIABLE.matcher(service.text())
+                .results()
+                .filter(match -> !FOREIGN.matcher(match.group(1)).find())
+                .filter(match -> !service.says(Pattern.compile("(?m)^" + match.group(1)
+                        + "_+(?:HOST|ADDR)\\w*=(?!0\\.0\\.0\\.0|" + Pattern.quote(service.name()) + "$)")))
+                .toList();
+        List<MatchResult> named =
+                own.stream().filter(match -> name.contains(match.group(1))).toList();
+        return (named.isEmpty() ? own : named)
+                .stream()
+                        .flatMap(match -> Clues.ports(Pattern.compile("=(\\d+)"), match.group()).stream())
+                        .distinct()
+                        .toList();
+    }
+
+    /** Whether the service is set to this port, a caller dials it, or the file mentions no other port of the service. */
+    boolean isStated(Clues service, Tier tier, List<Tier> all) {
+        Stream<Integer> set = tier.patterns("port-from").flatMap(pattern -> service.portsAt(pattern).stream());
+        Stream<Integer> dialed = all.stream()
+                .filter(caller -> caller.calls.contains(tier))
+                .flatMap(caller -> caller.first().portsOf(service).stream());
+        List<Integer> listens = tier.isBalancer() ? Routes.ports(service) : service.portsAt(LISTENS);
+        List<Integer> found = Stream.of(set, dialed, listens.stream())
+                .flatMap(ports -> ports)
+                .distinct()
+                .toList();
+        return (found.isEmpty() ? service.ports() : found).equals(List.of(number));
     }
 
     /** Prefers the port of the product behind a balancer, then its own usual port, then a common port for HTTP. */

@@ -31,6 +31,8 @@ record Product(String word, Map<String, String> settings) {
             "peer-port-from",
             "leader-port-from",
             "cluster-from",
+            "user-from",
+            "password-from",
             "tls-when",
             "caveat-when",
             "leader-when",
@@ -178,7 +180,11 @@ record Product(String word, Map<String, String> settings) {
     static boolean isOwnProgram(Clues service) {
         return isNamedLikeApplication(service)
                 || APPLICATION.matcher(service.image()).find()
-                || RUNTIME.matcher(service.image()).matches();
+                || isRuntime(service.image());
+    }
+
+    static boolean isRuntime(String image) {
+        return RUNTIME.matcher(image).matches();
     }
 
     /** Of several products in a name, a balancer counts first, and then the last, as in {@code kafka-zookeeper}. */

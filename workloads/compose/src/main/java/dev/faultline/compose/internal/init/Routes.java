@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /** Reads where a balancer listens and where it forwards to, from the configuration of HAProxy, nginx or Caddy. */
 final class Routes {
-    private static final Pattern SECTION = Pattern.compile("(?m)^(?=(?:frontend|backend|listen) [A-Za-z]|defaults\\b)");
+    private static final Pattern SECTION =
+            Pattern.compile("(?m)^(?=(?:frontend|backend|listen) [A-Za-z]|defaults\\b|server ?\\{)");
     private static final Pattern UPSTREAM = Pattern.compile("upstream \\S+\\s*\\{([^}]*)}");
     private static final Pattern SERVER = Pattern.compile("(?m)^server(?:-template \\S+)? \\S+ (\\S+)");
     private static final Pattern REVERSE_PROXY = Pattern.compile("(?m)^(?:reverse_proxy|to) (.*)");
@@ -16,7 +17,7 @@ final class Routes {
     private static final Pattern LISTENS =
             Pattern.compile("(?m)(?:^bind|\\blisten|^(?=:)) ?(?:[^\\s,]*:)?(\\d{1,5})\\b");
     private static final Pattern FORWARDS =
-            Pattern.compile("(?m)^(?:server|default_backend|use_backend)|_pass |_proxy ");
+            Pattern.compile("(?m)^(?:server \\S+ \\S|server-template|default_backend|use_backend)|_pass |_proxy ");
 
     /** The first line of an HAProxy section for replicas or for a console. */
     private static final Pattern SECONDARY = Pattern.compile("(?i)^(?:frontend|listen) (?!\\S*(?:write|primary|master))"
@@ -43,6 +44,12 @@ final class Routes {
     static boolean forwardsTo(Clues balancer, Clues service) {
         return Stream.concat(pools(balancer).stream(), groups(PASS, balancer.text()))
                 .anyMatch(service::isNamedIn);
+    }
+
+    static boolean usesOnlySockets(Clues balancer) {
+        List<String> pools =
+                pools(balancer).stream().filter(pool -> !pool.isBlank()).toList();
+        return !pools.isEmpty() && pools.stream().allMatch(pool -> pool.matches("(?s).*(?:unix[:@]|\\.sock).*"));
     }
 
     /** The ports from which it forwards requests. Ports for replicas and consoles count only if there are no others. */

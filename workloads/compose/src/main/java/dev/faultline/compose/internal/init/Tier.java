@@ -24,6 +24,10 @@ final class Tier {
     private static final Pattern REPLICATED = Pattern.compile(
             "(?im)^name .*(?:master|slave|primary|secondary|replica|standby|node|read|write)|repl(?:ica|set)|cluster|wsrep");
 
+    private static final Pattern GATEWAY =
+            Pattern.compile("(?i)(?!.*pay).*(?:gateway|zuul|api-?gw|krakend|ocelot).*|kong|apisix");
+    private static final Pattern STORE = Pattern.compile("(?i)db(?![a-z])|database|cache|queue|broker");
+    private static final Pattern DATABASE = Pattern.compile("(?m)^(?:POSTGRES_DB|\\w+_DATABASE)=(.+)");
     private static final Pattern ROLE =
             Pattern.compile("(?i)master|slave|primary|secondary|replica|standby|arbiter|leader|follower|[-_.]");
 
@@ -43,7 +47,7 @@ final class Tier {
     }
 
     /** Sorts services into tiers, in the order of the file. */
-    static List<Tier> of(List<Clues> services, List<Product> products) {
+    static List<Tier> of(List<Clues> services, List<Clues> all, List<Product> products) {
         List<Optional<Product>> kinds =
                 services.stream().map(service -> Product.of(service, products)).toList();
         List<String> pools = services.stream()
@@ -57,7 +61,7 @@ final class Tier {
                     .toList();
             String cluster = product.map(known -> cluster(known, service, alike))
                     .filter(name -> !name.isEmpty())
-                    .orElse(isStandalone(service, alike, services) ? service.name() : "");
+                    .orElse(isStandalone(service, alike, services, all) ? service.name() : "");
             Tier tier = tiers.stream()
                     .filter(old -> old.product.equals(product))
                     .filter(old ->
@@ -85,14 +89,30 @@ final class Tier {
     }
 
     /** An application's own database, which has nothing to do with other databases of the same product. */
-    private static boolean isStandalone(Clues service, List<Clues> alike, List<Clues> services) {
+    private static boolean isStandalone(Clues service, List<Clues> alike, List<Clues> lasting, List<Clues> services) {
         return alike.stream()
-                        .filter(other -> !other.equals(service))
+                        .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other))
                         .noneMatch(other -> other.stem().equals(service.stem())
                                 || other.refersTo(service)
                                 || service.refersTo(other)
                                 || (other.says(REPLICATED) && service.says(REPLICATED)))
-                && services.stream().anyMatch(user -> !alike.contains(user) && user.refersTo(service));
+                && (alike.stream()
+                                        .flatMap(one -> one.find(DATABASE).stream())
+                                        .distinct()
+                                        .count()
+                                > 1
+                        || services.stream()
+                                .filter(user -> !alike.contains(user))
+                                .filter(user -> user.isBuilt() || lasting.contains(user))
+                                .anyMatch(user -> user.refersTo(service) || user.hasInCode(service)));
+    }
+
+    private static boolean hasOtherDatabase(Clues one, Clues other) {
+        return one.find(DATABASE).isPresent()
+                && other.find(DATABASE).isPresent()
+                && !one.find(DATABASE).equals(other.find(DATABASE))
+                && !one.refersTo(other)
+                && !other.refersTo(one);
     }
 
     /** @param pools if a balancer lists both services, its configuration decides */
@@ -101,13 +121,16 @@ final class Tier {
             return pools.stream().anyMatch(pool -> one.isNamedIn(pool) && other.isNamedIn(pool));
         }
         boolean sameImage = withoutDigits(one.image()).equals(withoutDigits(other.image()));
-        boolean builtApart =
-                one.isBuilt() && other.isBuilt() && !withoutDigits(one.source()).equals(withoutDigits(other.source()));
+        boolean builtApart = !one.source().isEmpty()
+                && !other.source().isEmpty()
+                && !withoutDigits(one.source()).equals(withoutDigits(other.source()));
         boolean numbered = one.stem().equals(other.stem()) && !builtApart;
         boolean sameStart = (one.isBuilt() || one.fullImage().equals(other.fullImage()))
                 && one.source().equals(other.source())
                 && one.ports().size() == other.ports().size()
-                && withoutDigits(one.command()).equals(withoutDigits(other.command()));
+                && withoutDigits(one.command()).equals(withoutDigits(other.command()))
+                && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one))
+                && isGateway(one) == isGateway(other);
         boolean sameRoutes = Routes.isReadOnly(one.name()) == Routes.isReadOnly(other.name())
                 && Routes.pools(one).equals(Routes.pools(other));
         return sameImage && sameRoutes && (numbered || sameStart);
@@ -167,7 +190,37 @@ final class Tier {
     }
 
     boolean isGateway() {
-        return isApplication() && name().matches("(?i)(?!.*pay).*(?:gateway|zuul).*");
+        return isApplication() && isGateway(first());
+    }
+
+    private static boolean isGateway(Clues service) {
+        return GATEWAY.matcher(service.name()).matches()
+                || GATEWAY.matcher(service.image()).matches();
+    }
+
+    /** Whether it is a known store, or an unknown product that has a store's name or keeps data. */
+    boolean mayBeStore() {
+        return isStore()
+                || (product.isEmpty()
+                        && !first().isBuilt()
+                        && !Product.isOwnProgram(first())
+                        && (STORE.matcher(name() + " " + first().image()).find() || data().isPresent()));
+    }
+
+    /** Whether a setting names the cluster of its members, or a balancer lists them together. */
+    boolean isDeclared(List<Clues> services) {
+        return allMatch("cluster-from")
+                || services.stream()
+                        .flatMap(service -> Routes.pools(service).stream())
+                        .anyMatch(pool -> members.stream().allMatch(member -> member.isNamedIn(pool)));
+    }
+
+    /** Whether its members might be replicas of the other's. */
+    boolean resembles(Tier other) {
+        return (!isApplication() && product.equals(other.product))
+                || first().stem().equals(other.first().stem())
+                || (first().fullImage().equals(other.first().fullImage())
+                        && first().source().equals(other.first().source()));
     }
 
     /** Whether it only delivers files to a browser. */
@@ -231,6 +284,10 @@ final class Tier {
         return patterns(key).anyMatch(pattern -> members.stream().anyMatch(member -> member.says(pattern)));
     }
 
+    boolean allMatch(String key) {
+        return members.stream().allMatch(member -> patterns(key).anyMatch(member::says));
+    }
+
     /** The ports that the members' settings name for this setting of the product, or else its usual port. */
     List<Integer> ports(String key) {
         return members.stream()
@@ -253,10 +310,14 @@ final class Tier {
                         > 1;
     }
 
-    /** The directory in which all members keep data, if there is exactly one. */
+    /** The directory in which all members keep data, if there is only one, or only one with the product's name. */
     Optional<String> data() {
         List<String> common = new ArrayList<>(folders(first()));
         members.forEach(member -> common.retainAll(folders(member)));
+        if (common.size() > 1) {
+            common.removeIf(folder ->
+                    product.filter(known -> folder.contains(known.word())).isEmpty());
+        }
         return common.size() == 1 && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
     }
 

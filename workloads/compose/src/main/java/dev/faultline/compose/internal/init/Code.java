@@ -1,0 +1,88 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.compose.yaml.Setting;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the lines of an application's source code and settings that may have an address or a port. */
+final class Code {
+    private static final int FILES_MAX = 400;
+    private static final int DIRECTORIES_MAX = 400;
+    private static final int LINE_MAX = 300;
+    private static final Pattern SOURCE =
+            Pattern.compile(".*\\.(?:[cm]?js|ts|py|go|java|kt|scala|cs|rb|php|rs|exs?|properties|ya?ml|toml|json|env)");
+    private static final Pattern SKIPPED = Pattern.compile(
+            "(?i)\\.(?!env$).*|node_modules|vendor|target|build|dist|obj"
+                    + "|venv|docs?|k8s|kubernetes|helm|(?:.*[-_.])?(?:tests?|spec)(?:[-_.].*)?|.*(?:compose|lock|prometheus).*");
+    private static final Pattern RELEVANT =
+            Pattern.compile("(?i):\\d\\d|://|env|\\$\\{|(?-i:[A-Z]_[A-Z])|host|port\\b|listen|server");
+
+    private Code() {}
+
+    /** An image that is built separately often has its sources in a directory with about the service's name. */
+    static List<Path> namedAfter(Setting service) {
+        return Stream.of(entries(service.project().folder()))
+                .filter(entry -> entry.isDirectory() && bare(entry.getName()).equals(bare(service.name())))
+                .map(File::toPath)
+                .toList();
+    }
+
+    private static String bare(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("(?:micro)?service|[^a-z]", "");
+    }
+
+    private static File[] entries(Path directory) {
+        File[] entries =
+                Objects.requireNonNullElse(directory.toAbsolutePath().toFile().listFiles(), new File[0]);
+        Arrays.sort(entries);
+        return entries;
+    }
+
+    /**
+     * Starts with the files nearest to the top. A directory with a Dockerfile of its own is another service's.
+     *
+     * @param foreign what only other services mount
+     */
+    static String in(List<Path> roots, List<Path> foreign) {
+        List<Path> files = new ArrayList<>();
+        Deque<Path> directories = new ArrayDeque<>(roots);
+        for (int seen = 0; seen < DIRECTORIES_MAX && !directories.isEmpty(); seen++) {
+            for (File entry : entries(directories.remove())) {
+                if (SKIPPED.matcher(entry.getName()).matches()
+                        || Files.isSymbolicLink(entry.toPath())
+                        || foreign.stream()
+                                .anyMatch(path -> path.toAbsolutePath()
+                                        .normalize()
+                                        .equals(entry.toPath().normalize()))) {
+                    continue;
+                }
+                if (entry.isDirectory() && !new File(entry, "Dockerfile").exists()) {
+                    directories.add(entry.toPath());
+                } else if (SOURCE.matcher(entry.getName()).matches()) {
+                    files.add(entry.toPath());
+                }
+            }
+        }
+        return files.stream()
+                .limit(FILES_MAX)
+                .map(ConfigFiles::read)
+                .flatMap(String::lines)
+                .filter(line ->
+                        line.length() < LINE_MAX && RELEVANT.matcher(line).find())
+                .map(String::strip)
+                .filter(line -> !line.startsWith("//") && !line.startsWith("#"))
+                .map(line -> line.replaceAll("[\"'`]", "").replaceAll("\\s*(?:=>|:?=)\\s*", "="))
+                .collect(Collectors.joining("\n"));
+    }
+}
