@@ -97,11 +97,17 @@ class InitRulesTest {
         a shard without a router | m: {image: mongo, command: --shardsvr --replSet a} | client: mongodb://{host}:{port} # To do
         ArangoDB's roles | a: {image: arangodb, command: --agency.activate true}, c: {image: arangodb} | nodes: [c] port: 8529 calls: [a]
         a Redis Cluster that nothing creates | r: {image: redis, command: --cluster-enabled yes} | with a command that creates the cluster
+        MySQL's own image | m: {image: mysql/mysql-server} | port: 3306 # To do: set MYSQL_ROOT_HOST
+        two sites | east1: {image: mariadb}, east2: {image: mariadb, depends_on: [east1]}, \
+          west1: {image: mariadb}, west2: {image: mariadb, depends_on: [west1]} | east: nodes: [east1, east2]
+        a worker with the application's image | api: {build: web, depends_on: [r]}, r: {image: redis}, \
+          jobs: {build: web, command: work, depends_on: [r]} | nodes: [jobs] port: none
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
         write("all.env", "DB_HOST=db\nMQ_HOST=mq\n");
         write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
+        write("web/Dockerfile", "FROM python\nEXPOSE 8000\n");
         write("setup.js", "rs.initiate()\n");
         write("db/dockerfile", "FROM postgres\nENV POSTGRES_PASSWORD=pw\n");
         write(

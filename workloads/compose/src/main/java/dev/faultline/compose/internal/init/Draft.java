@@ -135,12 +135,21 @@ public final class Draft {
             lines.guessed("port", "none", "it listens on a Unix socket.");
             return List.of();
         }
+        boolean entry = tier.equals(guess.entry());
+        boolean called = !Calls.uncalled(guess.tiers()).contains(tier);
+        // A worker often has the image of a web application, and with it a port that it never opens.
+        if (!entry
+                && !called
+                && tier.isApplication()
+                && tier.first().service().ports().isEmpty()) {
+            lines.guessed("port", "none", "it serves no requests.");
+            return List.of();
+        }
         Map<String, PortGuess> ports = new LinkedHashMap<>();
         tier.members.forEach(member -> PortGuess.of(member, tier, guess.tiers(), guess.services())
                 .ifPresent(port -> ports.put(member.name(), port)));
         if (ports.isEmpty()) {
-            boolean entry = tier.equals(guess.entry());
-            if (entry || (!tier.isStore() && !Calls.uncalled(guess.tiers()).contains(tier))) {
+            if (entry || (!tier.isStore() && called)) {
                 lines.warn("Fill in the port that " + (entry ? "clients" : "other groups") + " connect to.");
             }
             lines.guessed("port", entry ? "8080" : "none", "it serves no requests.");

@@ -91,7 +91,7 @@ record PortGuess(int number, boolean doubtful) {
                 .flatMap(ports -> ports)
                 .distinct()
                 .toList();
-        return (found.isEmpty() ? service.ports() : found).equals(List.of(number));
+        return (found.isEmpty() ? service.service().ports() : found).equals(List.of(number));
     }
 
     /** Prefers the port of the product behind a balancer, then its own usual port, then a common port for HTTP. */

@@ -64,7 +64,7 @@ record Product(String word, Map<String, String> settings) {
             Pattern.compile("(?<![a-z])(?:app|web|api|backend|frontend|producer|consumer|worker|demo)(?![a-z])");
 
     private static final Pattern TRACE =
-            Pattern.compile("(?m)^(?:mount /var/lib/|command (?!(?:ba)?sh )(?:\\S*/)?)([a-z][\\w-]+)");
+            Pattern.compile("(?m)^(?:mount /(?:var/lib|etc)/|command (?!(?:ba)?sh )(?:\\S*/)?)([a-z][\\w-]+)");
 
     /** The base images of the user's own programs. */
     private static final Pattern RUNTIME = Pattern.compile(
@@ -160,12 +160,14 @@ record Product(String word, Map<String, String> settings) {
                 .or(() -> byImage.or(() -> named(service.source(), products)).filter(product -> !application));
     }
 
-    /** An image with an unknown name that starts a product's program, or keeps data in its directory. */
+    /** An image with an unknown name that starts a product's program, or has its directories. */
     private static Optional<Product> byTraces(Clues service, List<Product> products) {
-        return service.find(TRACE)
+        return TRACE.matcher(service.text())
+                .results()
                 .filter(trace -> !isOwnProgram(service))
-                .flatMap(trace -> named(trace, products))
-                .filter(product -> !product.isBalancer() && !product.isApplication());
+                .flatMap(trace -> named(trace.group(1), products).stream())
+                .filter(product -> !product.isBalancer() && !product.isApplication())
+                .findFirst();
     }
 
     /** An image with an unknown name whose only port is the well-known port of a database. */

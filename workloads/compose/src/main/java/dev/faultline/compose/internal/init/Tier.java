@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Services that seem to do the same job, and so become one group. */
@@ -61,7 +63,7 @@ final class Tier {
                     .toList();
             String cluster = product.map(known -> cluster(known, service, alike))
                     .filter(name -> !name.isEmpty())
-                    .orElse(isStandalone(service, alike, services, all) ? service.name() : "");
+                    .orElse(isStandalone(service, alike, services, all) ? service.name() : site(service, alike));
             Tier tier = tiers.stream()
                     .filter(old -> old.product.equals(product))
                     .filter(old ->
@@ -105,6 +107,19 @@ final class Tier {
                                 .filter(user -> !alike.contains(user))
                                 .filter(user -> user.isBuilt() || lasting.contains(user))
                                 .anyMatch(user -> user.refersTo(service) || user.hasInCode(service)));
+    }
+
+    /** Services such as east1 and west1 are separate clusters if each refers only to those with its own name. */
+    private static String site(Clues service, List<Clues> alike) {
+        Function<Clues, String> site = one -> ROLE.matcher(one.stem()).replaceAll("");
+        Collection<List<Clues>> sites =
+                alike.stream().collect(Collectors.groupingBy(site)).values();
+        boolean apart = sites.stream()
+                .allMatch(own -> own.stream().anyMatch(one -> own.stream().anyMatch(one::refersTo))
+                        && own.stream()
+                                .allMatch(one ->
+                                        alike.stream().filter(one::refersTo).allMatch(own::contains)));
+        return apart && sites.size() > 1 ? site.apply(service) : "";
     }
 
     private static boolean hasOtherDatabase(Clues one, Clues other) {
