@@ -102,12 +102,20 @@ class InitRulesTest {
           west1: {image: mariadb}, west2: {image: mariadb, depends_on: [west1]} | east: nodes: [east1, east2]
         a worker with the application's image | api: {build: web, depends_on: [r]}, r: {image: redis}, \
           jobs: {build: web, command: work, depends_on: [r]} | nodes: [jobs] port: none
+        shards that the application knows | api: {image: a/api, expose: [80], environment: ['A=m1:27017', 'B=m2:27017']}, \
+          m1: {image: mongo}, m2: {image: mongo} | calls: [m1, m2]
+        data centers | c1: {image: consul, command: -server -datacenter=a}, c2: {image: consul, command: -server -datacenter=b} \
+          | c2: nodes: [c2]
+        programs in one source tree | main: {build: web, ports: [8000]}, books: {build: web}, users: {build: web} \
+          | calls: [books, users] books: nodes: [books] port: 81 # Guess: it needs no other group.
+        an address on the host | api: {image: a/api, expose: [80], environment: ['DB=host.docker.internal:5432']} | # To do: if host.docker
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
         write("all.env", "DB_HOST=db\nMQ_HOST=mq\n");
         write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
         write("web/Dockerfile", "FROM python\nEXPOSE 8000\n");
+        write("web/main.py", "get('http://books:81')\nget('http://users:82')\n");
         write("setup.js", "rs.initiate()\n");
         write("db/dockerfile", "FROM postgres\nENV POSTGRES_PASSWORD=pw\n");
         write(

@@ -63,6 +63,9 @@ record Calls(List<Tier> all, List<Clues> services) {
     /** Code also has the addresses of its callers, for example as the origins that it allows. */
     private static void linkByCode(Tier tier, List<Tier> others) {
         others.stream()
+                // Of the programs in one source tree, the one with a published port calls the others.
+                .filter(other -> !other.first().code().equals(tier.first().code())
+                        || !tier.first().service().ports().isEmpty())
                 .filter(other -> !other.isGateway() && !other.isStatic() && !other.speaksOnlyHttp())
                 .filter(other -> tier.relatesTo(other, Clues::hasInCode))
                 .forEach(tier::call);

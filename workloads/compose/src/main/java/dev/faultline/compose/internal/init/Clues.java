@@ -298,6 +298,10 @@ final class Clues {
         return portsAt(other.hostAndPort);
     }
 
+    List<Integer> portsInCodeOf(Clues other) {
+        return ports(other.hostAndPort, code);
+    }
+
     static List<Integer> ports(Pattern pattern, String text) {
         return pattern.matcher(text)
                 .results()

@@ -36,7 +36,8 @@ final class ConfigFiles {
             if (mount.kind().equals("bind") && !idle) {
                 files.add(mount.path());
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
-                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, configures ? SETTINGS : CONFIG, command));
+                files.addAll(inDirectory(
+                        mount.path(), configures ? 2 : 1, configures ? SETTINGS + "|.*\\.json" : CONFIG, command));
             }
         }
         configs(service, top)

@@ -18,9 +18,10 @@ public final class Draft {
     private Draft(Guess guess) {
         this.guess = guess;
         for (Tier tier : guess.tiers()) {
-            String name = tier.name().replaceFirst("^[^A-Za-z0-9]", "group$0");
-            while (names.containsValue(name) || isOtherService(name, tier)) {
-                name += "-group";
+            String base = tier.name().replaceFirst("^[^A-Za-z0-9]", "group$0");
+            String name = base;
+            for (int i = 1; names.containsValue(name) || isOtherService(name, tier); i++) {
+                name = base + "-group" + (i == 1 ? "" : i);
             }
             names.put(tier, name);
         }
@@ -191,6 +192,10 @@ public final class Draft {
     }
 
     private void addCalls(Tier tier) {
+        if (!tier.isStore() && tier.first().text().contains("host.docker.internal:")) {
+            lines.comment(
+                    "To do: if host.docker.internal stands for a service, use its name. A run publishes no ports.");
+        }
         for (Tier called : tier.calls) {
             if (tier.assumed.contains(called)) {
                 lines.comment("Guess: it calls " + name(called) + ", although none of its settings says so.");

@@ -43,6 +43,11 @@ record PortGuess(int number, boolean doubtful) {
         }
         List<Integer> listens = service.portsAt(LISTENS);
         List<Integer> variables = inVariables(service);
+        List<Integer> dialedInCode = all.stream()
+                .filter(caller -> caller.calls.contains(tier))
+                .flatMap(caller -> caller.first().portsInCodeOf(service).stream())
+                .distinct()
+                .toList();
         List<Integer> both = Stream.concat(listens.stream(), variables.stream())
                 .filter(service.ports()::contains)
                 .distinct()
@@ -52,7 +57,7 @@ record PortGuess(int number, boolean doubtful) {
         List<Integer> routed = tier.isBalancer() ? Routes.ports(service) : List.of();
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
-        return Stream.of(set, dialed, routed, both, published, listens, service.ports(), variables)
+        return Stream.of(set, dialed, routed, both, published, listens, dialedInCode, service.ports(), variables)
                 .filter(ports -> !ports.isEmpty())
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))

@@ -46,6 +46,10 @@ final class Routes {
                 .anyMatch(service::isNamedIn);
     }
 
+    static boolean forwards(Clues service) {
+        return service.says(PASS) || !pools(service).isEmpty();
+    }
+
     static boolean usesOnlySockets(Clues balancer) {
         List<String> pools =
                 pools(balancer).stream().filter(pool -> !pool.isBlank()).toList();

@@ -63,7 +63,10 @@ final class Tier {
                     .toList();
             String cluster = product.map(known -> cluster(known, service, alike))
                     .filter(name -> !name.isEmpty())
-                    .orElse(isStandalone(service, alike, services, all) ? service.name() : site(service, alike));
+                    .orElse(
+                            isStandalone(service, alike, services, all) || isShard(product, alike, all)
+                                    ? service.name()
+                                    : site(service, alike));
             Tier tier = tiers.stream()
                     .filter(old -> old.product.equals(product))
                     .filter(old ->
@@ -109,6 +112,18 @@ final class Tier {
                                 .anyMatch(user -> user.refersTo(service) || user.hasInCode(service)));
     }
 
+    /** Servers that would need settings to replicate, have none, and whose addresses one application has. */
+    private static boolean isShard(Optional<Product> product, List<Clues> alike, List<Clues> services) {
+        return product.flatMap(known -> known.get("fails-over-with").or(() -> known.get("leader-when")))
+                        .isPresent()
+                && alike.stream()
+                        .noneMatch(one -> one.says(REPLICATED) || alike.stream().anyMatch(one::refersTo))
+                && services.stream().noneMatch(any -> any.name().contains("sentinel"))
+                && services.stream()
+                        .filter(Product::isOwnProgram)
+                        .anyMatch(user -> alike.stream().allMatch(user::hasAddressOf));
+    }
+
     /** Services such as east1 and west1 are separate clusters if each refers only to those with its own name. */
     private static String site(Clues service, List<Clues> alike) {
         Function<Clues, String> site = one -> ROLE.matcher(one.stem()).replaceAll("");
@@ -139,12 +154,20 @@ final class Tier {
         boolean builtApart = !one.source().isEmpty()
                 && !other.source().isEmpty()
                 && !withoutDigits(one.source()).equals(withoutDigits(other.source()));
+        // Programs in different directories are copies only if a balancer says so. Balancers differ in their settings.
+        builtApart |= one.isBuilt()
+                && other.isBuilt()
+                && !one.dockerfile().equals(other.dockerfile())
+                && !Routes.forwards(one);
         boolean numbered = one.stem().equals(other.stem()) && !builtApart;
         boolean sameStart = (one.isBuilt() || one.fullImage().equals(other.fullImage()))
                 && one.source().equals(other.source())
                 && one.ports().size() == other.ports().size()
                 && withoutDigits(one.command()).equals(withoutDigits(other.command()))
                 && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one))
+                && one.dockerfile().equals(other.dockerfile())
+                && !one.hasInCode(other)
+                && !other.hasInCode(one)
                 && isGateway(one) == isGateway(other);
         boolean sameRoutes = Routes.isReadOnly(one.name()) == Routes.isReadOnly(other.name())
                 && Routes.pools(one).equals(Routes.pools(other));
