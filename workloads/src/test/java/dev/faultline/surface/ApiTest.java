@@ -18,6 +18,7 @@ class ApiTest {
     /** These share package-private code with released classes, so they cannot move to an internal package. */
     private static final Set<String> BESIDE_RELEASED_CLASSES = Set.of(
             "checkers.history.EventLines",
+            "compose.ForeignServices",
             "compose.yaml.Scalars",
             "harness.cluster.docker.GuestCheck",
             "harness.measure.Conditions",

@@ -29,8 +29,9 @@ final class Probe {
 
     private static final AtomicInteger HELD = new AtomicInteger();
 
-    private static final Pattern DELAY = Pattern.compile("there_us \\d+ (\\d+) \\d+ back_us \\d+ (\\d+) \\d+");
-    private static final Pattern TRANSFER = Pattern.compile("there_us (\\d+) (\\d+) back_us (\\d+) (\\d+)");
+    // A one-way time is negative if the error between two kernels' clocks exceeds it.
+    private static final Pattern DELAY = Pattern.compile("there_us \\S+ (-?\\d+) \\S+ back_us \\S+ (-?\\d+) \\S+");
+    private static final Pattern TRANSFER = Pattern.compile("there_us (-?\\d+) (\\d+) back_us (-?\\d+) (\\d+)");
     private static final String PROGRAM = "faultline-probe";
 
     /** Runs its arguments {@code $0} times in parallel, and fails if one of them does. */

@@ -29,6 +29,15 @@ class ProbeTest {
     }
 
     @Test
+    void a_time_between_two_clocks_may_be_negative() {
+        assertThat(Probe.parseDelay("there_us -900 -700 -10 back_us 990 1200 4000\n"))
+                .isEqualTo(new Delay(Duration.ofNanos(-700_000), Duration.ofNanos(1_200_000)));
+        assertThat(Probe.parseTransfer("there_us 900 1 back_us -210 2\n", 16_000)
+                        .back())
+                .isEqualTo(new Transfer.Leg(16_000, Duration.ofNanos(-210_000), 2));
+    }
+
+    @Test
     void a_transfer_has_its_time_and_pieces_each_way() {
         assertThat(Probe.parseTransfer("there_us 1003000 9 back_us 210 2\n", 16_000))
                 .isEqualTo(new Transfer(

@@ -32,7 +32,7 @@ final class BoundPod implements AutoCloseable {
     private final Pod pod;
     private final String container;
     private @Nullable Tools network;
-    private ClockOffset offset = new ClockOffset(0, 0);
+    private volatile ClockOffset offset = new ClockOffset(0, 0);
     private @Nullable Incarnation incarnation;
     private @Nullable Undo release;
 
@@ -85,7 +85,7 @@ final class BoundPod implements AutoCloseable {
         return site.pods().now(pod);
     }
 
-    synchronized ClockOffset offset() {
+    ClockOffset offset() {
         return offset;
     }
 

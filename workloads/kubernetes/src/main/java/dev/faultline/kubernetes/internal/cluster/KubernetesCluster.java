@@ -198,7 +198,14 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public Injection inject(Fault fault, Field field) {
-        return fault.inject(field);
+        long uncertainty = nodes.stream()
+                .mapToLong(node -> node.pod().offset().uncertaintyNanos())
+                .max()
+                .orElse(0);
+        Injection injection = fault.inject(field);
+        return uncertainty > 0 && KubernetesSource.ON_NETWORK.contains(fault.kind())
+                ? new ClockMargin(injection, Duration.ofNanos(uncertainty))
+                : injection;
     }
 
     /** Only the kinds that can be injected here: the others would look for tools that the pods do not have. */

@@ -9,6 +9,7 @@ import java.util.Locale;
  */
 public record Controller(Kind kind, String name, String container) {
 
+    /** The kinds of workload whose pods can be nodes. */
     public enum Kind {
         STATEFULSET,
         DEPLOYMENT
