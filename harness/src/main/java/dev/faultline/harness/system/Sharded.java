@@ -1,6 +1,7 @@
 package dev.faultline.harness.system;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.option.Options;
 import dev.faultline.harness.store.ShardMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ public interface Sharded {
     Status shardStatus(Node node) throws Exception;
 
     /** Where a workload's key (a row, a list or an account) lies in the {@link ShardMap}: the key itself, or its hash. */
-    long position(long key);
+    long position(long key, Options options);
 
     /**
      * The state of one node. Faultline times each name from the first status that lists it to the last, so a name must

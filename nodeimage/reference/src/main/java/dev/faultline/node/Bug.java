@@ -89,12 +89,66 @@ public enum Bug {
             Cluster.LEADERLESS,
             "counter",
             "counter-bounds",
-            "a node adds another replica's copy of a counter to its own instead of merging the two");
+            "a node adds another replica's copy of a counter to its own instead of merging the two"),
+    VOTE_NOT_DURABLE(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "a participant keeps its prepared transactions only in its leader's memory"),
+    DECISION_NOT_DURABLE(
+            Cluster.SHARDED, "atomic-commit", "atomic-commit", "the coordinator sends its decision before it logs it"),
+    PARTICIPANT_ABORTS_ALONE(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "a participant that has voted yes aborts after a timeout"),
+    UNDECIDED_NOT_RECOVERED(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "a new coordinator ignores the transactions that have no decision yet"),
+    LOCKS_LOST_WITH_LEADER(
+            Cluster.SHARDED, "bank", "bank", "a group's new leader has the prepared transactions, but not their locks"),
+    READ_LOCKS_NOT_HELD(
+            Cluster.SHARDED,
+            "append",
+            "list-append",
+            "a prepared transaction does not lock the keys that it has only read"),
+    PHANTOMS_NOT_VALIDATED(
+            Cluster.SHARDED,
+            "ranges",
+            "ranges",
+            "a transaction commits although a row has appeared in a range that it read"),
+    OLD_OWNER_ACCEPTS_WRITES(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "after a move, the old owner still serves routers that have a stale map"),
+    WRITES_LOST_IN_MOVE(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "a moving shard accepts writes after its records have been copied"),
+    MOVE_IGNORES_PREPARED(
+            Cluster.SHARDED, "bank", "bank", "a shard moves without waiting for its prepared transactions"),
+    SPLIT_DROPS_BOUNDARY_KEY(
+            Cluster.SHARDED,
+            "atomic-commit",
+            "atomic-commit",
+            "a split puts the key at the boundary into neither half"),
+    INDEX_OUTSIDE_TRANSACTION(
+            Cluster.SHARDED, "index", "index", "the index is updated after the row's transaction has committed"),
+    COMPENSATION_LOST(
+            Cluster.SHARDED, "saga", "saga", "a new coordinator does not resume the compensations of an aborted saga"),
+    COMPENSATION_APPLIED_TWICE(Cluster.SHARDED, "saga", "saga", "a repeated compensation takes effect again"),
+    COMPENSATION_OVERTAKES_ACTION(
+            Cluster.SHARDED, "saga", "saga", "an action still runs if it arrives after its compensation");
 
     /** The kinds of reference clusters that have such mistakes. */
     public enum Cluster {
         SINGLE_LEADER,
-        LEADERLESS;
+        LEADERLESS,
+        SHARDED;
 
         /** As systems are named: {@code single-leader}. */
         public String word() {

@@ -33,4 +33,9 @@ public interface NodeProgram {
 
     /** What is known of this node now, for people and for charts. */
     NodeView view();
+
+    /** Details of its state, in a format of the program's own. The call changes nothing. Default: no bytes. */
+    default byte[] inspect() {
+        return new byte[0];
+    }
 }

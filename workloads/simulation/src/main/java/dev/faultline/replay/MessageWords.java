@@ -26,7 +26,8 @@ final class MessageWords {
                 return ResponseFrame.decode(message).response().toString();
             }
         } catch (ProtocolException e) {
-            return message.length + " bytes: " + e.getMessage();
+            // The program may have a client protocol of its own.
+            return world.describe(from == CLIENTS ? to : from, message);
         }
         return world.describe(from, message);
     }

@@ -70,6 +70,14 @@ final class SimulatedHost implements ReferenceHost, Shell {
     }
 
     @Override
+    public Optional<byte[]> inspect() throws IOException {
+        if (view().isEmpty()) {
+            throw new IOException("n" + number + " is stopped or paused");
+        }
+        return Optional.of(world.inspect(number));
+    }
+
+    @Override
     public Connection connect() {
         VirtualTime time = cluster.time();
         return new SimulatedConnection(world, number, time, cluster.nextConnection());

@@ -1,6 +1,7 @@
 package dev.faultline.node.catalogue;
 
 import dev.faultline.node.ProgramFactory;
+import dev.faultline.node.internal.sharded.ShardedFactory;
 import dev.faultline.node.leader.SingleLeaderFactory;
 import dev.faultline.node.leaderless.LeaderlessFactory;
 import java.util.Collections;
@@ -15,7 +16,12 @@ import java.util.TreeMap;
  */
 public final class Programs {
     private static final SortedMap<String, ProgramFactory> ALL = Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(
-            SingleLeaderFactory.NAME, new SingleLeaderFactory(), LeaderlessFactory.NAME, new LeaderlessFactory())));
+            SingleLeaderFactory.NAME,
+            new SingleLeaderFactory(),
+            LeaderlessFactory.NAME,
+            new LeaderlessFactory(),
+            ShardedFactory.NAME,
+            new ShardedFactory())));
 
     private Programs() {}
 

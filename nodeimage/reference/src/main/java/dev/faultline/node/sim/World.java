@@ -160,6 +160,12 @@ public final class World {
                 : process.program().view();
     }
 
+    /** The {@linkplain NodeProgram#inspect details} of a node's program; no bytes if no process runs there. */
+    public byte[] inspect(int node) {
+        Process process = host(node).process();
+        return process == null ? new byte[0] : process.program().inspect();
+    }
+
     /** What a message says, by the program of a node; its length when no process runs there. */
     public String describe(int node, byte[] message) {
         Process process = host(node).process();

@@ -20,15 +20,12 @@ import dev.faultline.harness.system.ChangesMembership;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.HasLevels;
 import dev.faultline.harness.system.TellsRole;
-import dev.faultline.node.NodeView;
 import dev.faultline.node.leader.SingleLeaderFactory;
 import dev.faultline.systems.reference.ReferenceHost;
 import dev.faultline.systems.reference.ReferenceSystem;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,8 +45,6 @@ public final class SingleLeader extends ReferenceSystem
                 Memberships.Offered,
                 Transactions.Offered,
                 Watches.Offered {
-    private record Leading(Node node, long term) {}
-
     private static final Duration GLANCE = Duration.ofSeconds(1);
 
     public SingleLeader() {
@@ -81,30 +76,12 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     public Optional<Standing> standing(Node node) {
-        return ReferenceHost.of(node).view().map(view -> new Standing(role(view), view.term()));
-    }
-
-    private static Role role(NodeView view) {
-        return switch (view.role().toLowerCase(Locale.ROOT)) {
-            case "leader" -> Role.LEADER;
-            case "follower", "learner" -> view.leader() == 0 ? Role.CANDIDATE : Role.FOLLOWER;
-            default -> Role.CANDIDATE;
-        };
+        return ReferenceHost.of(node).view().map(view -> raftStanding(view));
     }
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return cluster
-                .map(
-                        cluster.nodes(),
-                        node -> ReferenceHost.of(node)
-                                .view()
-                                .filter(view -> role(view) == Role.LEADER)
-                                .map(view -> new Leading(node, view.term())))
-                .stream()
-                .flatMap(Optional::stream)
-                .max(Comparator.comparingLong(Leading::term))
-                .map(Leading::node);
+        return raftLeader(cluster);
     }
 
     @Override

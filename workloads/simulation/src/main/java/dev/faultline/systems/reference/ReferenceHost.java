@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.node.NodeProgram;
 import dev.faultline.node.NodeView;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -27,6 +28,16 @@ public interface ReferenceHost {
 
     /** What the program takes itself for; empty when none runs, or it stands still. */
     Optional<NodeView> view();
+
+    /**
+     * The program's {@linkplain NodeProgram#inspect details}, read without a request, so that no simulated time passes.
+     * Empty if the host is not simulated.
+     *
+     * @throws IOException if the program is stopped or paused
+     */
+    default Optional<byte[]> inspect() throws IOException {
+        return Optional.empty();
+    }
 
     /** @throws java.io.UncheckedIOException when there is no connection to be had */
     Connection connect();

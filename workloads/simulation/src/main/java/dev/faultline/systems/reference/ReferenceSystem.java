@@ -12,10 +12,15 @@ import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.TellsRole.Role;
+import dev.faultline.harness.system.TellsRole.Standing;
+import dev.faultline.node.NodeView;
 import dev.faultline.node.protocol.MemberRequest;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -178,6 +183,32 @@ public abstract class ReferenceSystem extends ReferenceClients
         }
         throw new ShellException(
                 asked + ": " + request + ": " + (last == null ? "not asked" : last.getMessage()), last);
+    }
+
+    /** The standing of a node whose view is that of a Raft server. */
+    protected static Standing raftStanding(NodeView view) {
+        Role role = switch (view.role().toLowerCase(Locale.ROOT)) {
+            case "leader" -> Role.LEADER;
+            case "follower", "learner" -> view.leader() == 0 ? Role.CANDIDATE : Role.FOLLOWER;
+            default -> Role.CANDIDATE;
+        };
+        return new Standing(role, view.term());
+    }
+
+    /** Of the nodes that claim to be a Raft leader, the one with the highest term. */
+    protected static Optional<Node> raftLeader(Cluster cluster) {
+        record Leading(Node node, long term) {}
+        return cluster
+                .map(
+                        cluster.nodes(),
+                        node -> ReferenceHost.of(node)
+                                .view()
+                                .filter(view -> raftStanding(view).role() == Role.LEADER)
+                                .map(view -> new Leading(node, view.term())))
+                .stream()
+                .flatMap(Optional::stream)
+                .max(Comparator.comparingLong(Leading::term))
+                .map(Leading::node);
     }
 
     @Override

@@ -1,0 +1,110 @@
+package dev.faultline.node.internal.sharded;
+
+import dev.faultline.node.Bug;
+import dev.faultline.node.internal.sharded.data.Answer;
+import dev.faultline.node.internal.sharded.data.Answer.Outcome;
+import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.Request;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The leader of a data group. It serves reads, puts all other requests into the log, and keeps the participant's timers. */
+final class ParticipantLeader implements Group.Service {
+
+    /** A read is forgotten after this time. A router that still waits for it sends it again. */
+    private static final long BLOCKED_NANOS = 1_000 * ShardedOptions.MILLI;
+
+    private record BlockedRead(Part part, Consumer<Answer> reply) {}
+
+    private final Term term;
+    private final Participant participant;
+    private final ShardedOptions options;
+    private final Map<Long, BlockedRead> blocked = new LinkedHashMap<>();
+
+    ParticipantLeader(Term term, Participant participant, ShardedOptions options) {
+        this.term = term;
+        this.participant = participant;
+        this.options = options;
+    }
+
+    @Override
+    public void takeOver() {
+        if (options.has(Bug.VOTE_NOT_DURABLE) || options.has(Bug.LOCKS_LOST_WITH_LEADER)) {
+            term.log(new Request.Forget(), forgotten -> {});
+        }
+        participant.inDoubt().forEach(this::awaitDecision);
+    }
+
+    @Override
+    public void serve(Request request, Consumer<Answer> reply) {
+        if (request instanceof Request.Read read) {
+            term.whenCurrent(() -> read(read, reply));
+        } else if (request instanceof Request.Validate validate) {
+            term.whenCurrent(() -> reply.accept(participant.validate(validate.part())));
+        } else if (request instanceof Request.ListInDoubt) {
+            term.whenCurrent(() -> reply.accept(new Answer.Ids(inDoubt())));
+        } else if (request instanceof Request.FindMedian find) {
+            reply.accept(participant.median(find.range()));
+        } else {
+            term.propose(request, answer -> applied(request, answer, reply));
+        }
+    }
+
+    private void applied(Request request, Answer answer, Consumer<Answer> reply) {
+        if (answer != Outcome.UNKNOWN) {
+            reply.accept(answer);
+        }
+        if (request instanceof Request.Prepare prepare && answer == Outcome.PREPARED) {
+            awaitDecision(prepare);
+        } else if (request instanceof Request.Decision) {
+            blocked.values().removeIf(this::tryRead);
+        }
+    }
+
+    private void read(Request.Read request, Consumer<Answer> reply) {
+        BlockedRead read = new BlockedRead(request.part(), reply);
+        if (!tryRead(read) && blocked.put(request.id(), read) == null) {
+            term.after(BLOCKED_NANOS, () -> blocked.remove(request.id()));
+        }
+    }
+
+    private boolean tryRead(BlockedRead read) {
+        Optional<Answer> answer = participant.read(read.part);
+        answer.ifPresent(read.reply);
+        return answer.isPresent();
+    }
+
+    /** In two-phase commit, a participant that has voted yes can do nothing but wait. */
+    private void awaitDecision(Request.Prepare transaction) {
+        long timeout = options.timeoutNanos();
+        Consumer<Outcome> decide = outcome -> {
+            Request decision = new Request.Decision(transaction.id(), outcome);
+            term.log(decision, answer -> applied(decision, answer, ignored -> {}));
+        };
+        if (options.commit() == ShardedOptions.Commit.THREE_PHASE) {
+            // A live coordinator needs at most one timeout to collect the votes, and another to deliver the pre-commit.
+            ifStillInDoubt(transaction, 2 * timeout, () -> TerminationProtocol.run(term, transaction, timeout, decide));
+        } else if (options.has(Bug.PARTICIPANT_ABORTS_ALONE)) {
+            ifStillInDoubt(transaction, timeout, () -> decide.accept(Outcome.ABORTED));
+        }
+    }
+
+    private void ifStillInDoubt(Request.Prepare transaction, long nanos, Runnable action) {
+        term.after(nanos, () -> {
+            if (participant.isInDoubt(transaction.id())) {
+                action.run();
+            }
+        });
+    }
+
+    List<Long> inDoubt() {
+        return participant.inDoubt().stream().map(Request.Prepare::id).toList();
+    }
+
+    List<Long> blocked() {
+        return List.copyOf(blocked.keySet());
+    }
+}

@@ -1,0 +1,115 @@
+package dev.faultline.node.internal.sharded;
+
+import dev.faultline.node.Env;
+import dev.faultline.node.NodeView;
+import dev.faultline.node.internal.sharded.data.Answer;
+import dev.faultline.node.internal.sharded.data.Frame;
+import dev.faultline.node.internal.sharded.data.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** One node: a router, and replicas of the data groups, the controller's group and the coordinator's group. */
+final class ShardedNode {
+
+    private final Env env;
+    private final SortedMap<Integer, String> nodes;
+    private final ShardedOptions options;
+    private final SortedMap<Integer, Group<?>> groups = new TreeMap<>();
+    private final List<Group<ParticipantLeader>> dataGroups = new ArrayList<>();
+    private final ControllerLog controllerLog;
+    private final Calls calls;
+    private final Router router;
+
+    ShardedNode(Env env, SortedMap<Integer, String> nodes, ShardedOptions options) {
+        this.env = env;
+        this.nodes = nodes;
+        this.options = options;
+        calls = new Calls(env, List.copyOf(nodes.keySet()), this::leader, frame -> receive(env.self(), frame));
+        router = new Router(env, options);
+        controllerLog = new ControllerLog(options.initialMap());
+        join(Group.CONTROLLER, controllerLog, term -> new Controller(term, controllerLog, options));
+        CoordinatorLog log = new CoordinatorLog();
+        join(Group.COORDINATOR, log, term -> new Coordinator(term, log, router, options));
+        for (int group : options.dataGroups()) {
+            Participant participant = new Participant(group, options);
+            join(group, participant, term -> new ParticipantLeader(term, participant, options))
+                    .ifPresent(dataGroups::add);
+        }
+        groups.values().forEach(Group::start);
+    }
+
+    /** Creates this node's replica of a group, if it is a member. */
+    private <S extends Group.Service> Optional<Group<S>> join(
+            int id, Group.Machine machine, Function<Term, S> service) {
+        SortedMap<Integer, String> members = new TreeMap<>(nodes);
+        members.keySet().retainAll(members(id));
+        if (!members.containsKey(env.self())) {
+            return Optional.empty();
+        }
+        Group<S> group = new Group<>(new GroupEnv(env, id), members, options.raft(), machine, service, calls);
+        groups.put(id, group);
+        return Optional.of(group);
+    }
+
+    private List<Integer> members(int group) {
+        return options.members(group, List.copyOf(nodes.keySet()));
+    }
+
+    /** The leader of a group, or 0 if this node knows of none. A group without a replica here has only one member. */
+    private int leader(int id) {
+        Group<?> group = groups.get(id);
+        return group == null ? members(id).get(0) : group.leader();
+    }
+
+    Env env() {
+        return env;
+    }
+
+    void receive(int peer, Frame frame) {
+        if (frame instanceof Frame.Consensus consensus) {
+            Group<?> group = groups.get(consensus.group());
+            if (group != null) {
+                group.receive(peer, consensus.message());
+            }
+        } else if (frame instanceof Frame.Call call) {
+            Group<?> group = groups.get(call.group());
+            if (group != null && group.leader() == env.self()) {
+                group.serve(
+                        call.request(), answer -> calls.send(peer, new Frame.Return(call.caller(), call.id(), answer)));
+            } else if (peer == call.caller()) {
+                calls.relay(call);
+            }
+        } else if (frame instanceof Frame.Return answer) {
+            calls.returned(answer);
+        }
+    }
+
+    /** Serves a client. */
+    void serve(Frame.ClientCall call, Consumer<Answer> client) {
+        if (call.request() instanceof Request.GetStatus) {
+            client.accept(status());
+        } else {
+            router.serve(calls.within(call.timeoutMillis() * ShardedOptions.MILLI, () -> true), call.request(), client);
+        }
+    }
+
+    Answer.Status status() {
+        List<ParticipantLeader> led =
+                dataGroups.stream().flatMap(group -> group.service().stream()).toList();
+        return new Answer.Status(
+                controllerLog.map(),
+                led.stream().flatMap(leader -> leader.inDoubt().stream()).toList(),
+                led.stream().flatMap(leader -> leader.blocked().stream()).toList());
+    }
+
+    /** The node's role in the coordinator's group, so that faults aimed at the leader hit the coordinator. */
+    NodeView view() {
+        Group<?> group = groups.get(Group.COORDINATOR);
+        return group == null ? new NodeView("follower", 0, leader(Group.COORDINATOR), 0, 0) : group.view();
+    }
+}

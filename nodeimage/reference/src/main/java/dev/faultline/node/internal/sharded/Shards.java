@@ -1,0 +1,182 @@
+package dev.faultline.node.internal.sharded;
+
+import dev.faultline.node.Bug;
+import dev.faultline.node.internal.sharded.data.Answer;
+import dev.faultline.node.internal.sharded.data.Answer.Outcome;
+import dev.faultline.node.internal.sharded.data.Key;
+import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.Range;
+import dev.faultline.node.internal.sharded.data.Request;
+import dev.faultline.node.internal.sharded.data.ShardMap;
+import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.Versioned;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The shards that one group stores, with their records, and the group's side of splits, merges and moves. */
+final class Shards {
+
+    /** @param frozen whether the shard is moving away, and so serves no new requests */
+    record Shard(Range range, boolean frozen, SortedMap<Key, Versioned> records) {}
+
+    /**
+     * @param shards by their first positions
+     * @param finished the version of the last change of the shard map in which this group has done its part
+     */
+    record State(SortedMap<Long, Shard> shards, long finished) {}
+
+    private final NavigableMap<Long, Shard> shards;
+    private final ShardedOptions options;
+    private long finished;
+
+    Shards(State state, ShardedOptions options) {
+        this.shards = new TreeMap<>(state.shards);
+        this.finished = state.finished;
+        this.options = options;
+    }
+
+    static State initial(List<ShardMap.Shard> owned) {
+        SortedMap<Long, Shard> shards = new TreeMap<>();
+        owned.forEach(shard -> shards.put(shard.range().from(), new Shard(shard.range(), false, new TreeMap<>())));
+        return new State(shards, 0);
+    }
+
+    State state() {
+        return new State(shards, finished);
+    }
+
+    private Optional<Shard> at(long position) {
+        Map.Entry<Long, Shard> floor = shards.floorEntry(position);
+        return floor != null && floor.getValue().range.contains(position)
+                ? Optional.of(floor.getValue())
+                : Optional.empty();
+    }
+
+    private Shard owned(long position) {
+        return at(position).orElseThrow(() -> new IllegalStateException("this group has no shard at " + position));
+    }
+
+    private void add(Shard shard) {
+        shards.put(shard.range.from(), shard);
+    }
+
+    /** Whether this group serves all these positions. This check is what makes a stale shard map harmless. */
+    boolean serve(List<Range> ranges) {
+        for (Range range : ranges) {
+            for (long position = range.from(); position < range.to(); ) {
+                Optional<Shard> shard = at(position);
+                if (shard.isEmpty() || shard.get().frozen) {
+                    return false;
+                }
+                position = shard.get().range.to();
+            }
+        }
+        return true;
+    }
+
+    /** The records in the part's spans and ranges. */
+    SortedMap<Key, Versioned> read(Part part) {
+        SortedMap<Key, Versioned> found = new TreeMap<>();
+        for (Shard shard : shards.values()) {
+            for (Span span : part.transaction().reads()) {
+                found.putAll(span.of(shard.records));
+            }
+        }
+        found.keySet().removeIf(key -> !part.covers(position(key)));
+        return found;
+    }
+
+    Versioned get(Key key) {
+        return owned(position(key)).records.getOrDefault(key, Versioned.ABSENT);
+    }
+
+    /** Only a seeded bug lets a shard move away from under a prepared transaction, whose writes are then lost. */
+    void put(Key key, List<Long> values) {
+        at(position(key)).ifPresent(shard -> shard.records.put(key, new Versioned(values, get(key).version() + 1)));
+    }
+
+    private long position(Key key) {
+        return options.placement().position(key);
+    }
+
+    Answer median(Range range) {
+        long[] positions = at(range.from()).stream()
+                .flatMap(shard -> shard.records.keySet().stream())
+                .mapToLong(this::position)
+                .filter(range::contains)
+                .distinct()
+                .sorted()
+                .toArray();
+        return positions.length < 2 ? Outcome.REFUSED : new Answer.Median(positions[positions.length / 2]);
+    }
+
+    /** A step of a change that is finished here is a duplicate, and is ignored. */
+    Answer reshard(Request.Reshard step, Locks locks) {
+        if (step.version() <= finished) {
+            return Outcome.OK;
+        }
+        if (step instanceof Request.Freeze freeze) {
+            return freeze(freeze.range(), locks);
+        }
+        finished = step.version();
+        if (step instanceof Request.SplitShard split) {
+            split(split.at());
+        } else if (step instanceof Request.MergeShards merge) {
+            merge(merge.at());
+        } else if (step instanceof Request.Install install) {
+            install(install.range(), install.records());
+        } else {
+            drop(((Request.Drop) step).range());
+        }
+        return Outcome.OK;
+    }
+
+    /** Locks belong to the group and not to a shard, so splits and merges need not wait for transactions. */
+    private void split(long at) {
+        Shard old = owned(at);
+        Shard left = new Shard(new Range(old.range.from(), at), false, new TreeMap<>());
+        Shard right = new Shard(new Range(at, old.range.to()), false, new TreeMap<>());
+        old.records.forEach((key, record) -> {
+            if (position(key) < at) {
+                left.records.put(key, record);
+            } else if (position(key) > at || !options.has(Bug.SPLIT_DROPS_BOUNDARY_KEY)) {
+                right.records.put(key, record);
+            }
+        });
+        add(left);
+        add(right);
+    }
+
+    private void merge(long at) {
+        Shard left = owned(at - 1);
+        Shard right = owned(at);
+        shards.remove(at);
+        left.records.putAll(right.records);
+        add(new Shard(new Range(left.range.from(), right.range.to()), false, left.records));
+    }
+
+    /** A frozen shard admits no new transactions. Its records are final when the prepared ones have ended. */
+    private Answer freeze(Range range, Locks locks) {
+        Shard shard = owned(range.from());
+        add(new Shard(range, !options.has(Bug.WRITES_LOST_IN_MOVE), shard.records));
+        boolean draining = locks.anyIn(range) && !options.has(Bug.MOVE_IGNORES_PREPARED);
+        return draining ? Outcome.CONFLICT : new Answer.Records(shard.records);
+    }
+
+    private void install(Range range, SortedMap<Key, Versioned> records) {
+        shards.values().removeIf(stale -> stale.range.overlaps(range));
+        add(new Shard(range, false, new TreeMap<>(records)));
+    }
+
+    private void drop(Range range) {
+        Shard shard = owned(range.from());
+        shards.remove(range.from());
+        if (options.has(Bug.OLD_OWNER_ACCEPTS_WRITES)) {
+            add(new Shard(range, false, shard.records));
+        }
+    }
+}

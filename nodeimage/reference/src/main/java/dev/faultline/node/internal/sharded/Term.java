@@ -1,0 +1,116 @@
+package dev.faultline.node.internal.sharded;
+
+import dev.faultline.node.Env;
+import dev.faultline.node.StorageException;
+import dev.faultline.node.internal.sharded.data.Answer;
+import dev.faultline.node.internal.sharded.data.Codec;
+import dev.faultline.node.internal.sharded.data.Request;
+import dev.faultline.node.raft.Proposal;
+import dev.faultline.node.raft.Raft;
+import dev.faultline.node.raft.ReadDone;
+import dev.faultline.node.raft.ReadMode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One term of this node as a group's leader. No timer or callback runs after the term has ended, so a deposed leader stops
+ * wherever it is, as if it had crashed, and its successor recovers from the log.
+ */
+final class Term {
+
+    /** How long a leader waits before it repeats something that could not be done yet. */
+    static final long RETRY_NANOS = 20 * ShardedOptions.MILLI;
+
+    private final GroupEnv env;
+    private final Raft raft;
+    private final Calls calls;
+    private final Map<Long, Consumer<Answer>> proposed = new HashMap<>();
+    private boolean over;
+
+    Term(GroupEnv env, Raft raft, Calls calls) {
+        this.env = env;
+        this.raft = raft;
+        this.calls = calls;
+    }
+
+    void end() {
+        over = true;
+    }
+
+    int group() {
+        return env.group();
+    }
+
+    Env env() {
+        return env.node();
+    }
+
+    void after(long nanos, Runnable action) {
+        env.after(nanos, () -> {
+            if (!over) {
+                action.run();
+            }
+        });
+    }
+
+    /** Calls that stop when this term ends, and otherwise give up after this time. */
+    Calls.Caller within(long nanos) {
+        return calls.within(nanos, () -> !over);
+    }
+
+    /** Calls that are repeated until they are answered or this term ends. */
+    Calls.Caller persistently() {
+        return within(Calls.FOREVER);
+    }
+
+    /** Runs the action when a quorum has confirmed that the machine is up to date. */
+    void whenCurrent(Runnable action) {
+        raft.read(ReadMode.INDEX, new ReadDone() {
+            @Override
+            public void ready() {
+                if (!over) {
+                    action.run();
+                }
+            }
+
+            @Override
+            public void refused() {
+                // The term is over.
+            }
+        });
+    }
+
+    /**
+     * Proposes an entry, and passes on the machine's answer once the entry is durable on a quorum and applied.
+     *
+     * @return false if nothing was proposed, because the disk is full or Raft is handing the leadership on
+     */
+    boolean propose(Request entry, Consumer<Answer> then) {
+        try {
+            Optional<Proposal> proposal = raft.propose(Codec.REQUEST.encode(entry));
+            proposal.ifPresent(made -> proposed.put(made.index(), then));
+            return proposal.isPresent();
+        } catch (StorageException e) {
+            if (!e.full()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Like {@link #propose}, for the leader's own entries, which no caller would send again. */
+    void log(Request entry, Consumer<Answer> then) {
+        if (!propose(entry, then)) {
+            after(RETRY_NANOS, () -> log(entry, then));
+        }
+    }
+
+    void applied(long index, byte[] result) {
+        Consumer<Answer> then = proposed.remove(index);
+        if (then != null) {
+            then.accept(Codec.ANSWER.decode(result));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.node.internal.sharded;
+
+import dev.faultline.node.internal.sharded.data.Answer.Outcome;
+import dev.faultline.node.internal.sharded.data.Request;
+
+/**
+ * The coordinator's side of three-phase commit (Skeen 1981). A pre-commit phase between the vote and the decision lets
+ * the participants decide without the coordinator, by the {@link TerminationProtocol}. Both sides take silence for a
+ * crash, so they can decide differently if a node is only slow, paused or partitioned away.
+ */
+final class ThreePhaseCommit extends TwoPhaseCommit {
+
+    ThreePhaseCommit(Coordinator coordinator, Term term, Request.BeginTransaction transaction, ShardedOptions options) {
+        super(coordinator, term, transaction, options);
+    }
+
+    @Override
+    public void run() {
+        prepare(votes -> {
+            if (votes == Outcome.OK) {
+                preCommit();
+            } else {
+                decide(votes);
+            }
+        });
+    }
+
+    /** A participant that does not acknowledge has voted yes and counts as crashed, so the others commit without it. */
+    private void preCommit() {
+        term.within(options.timeoutNanos()).callAll(participants, group -> new Request.PreCommit(id), acks -> {
+            boolean aborted = acks.stream().anyMatch(ack -> ack instanceof Outcome state && state.isAbort());
+            decide(aborted ? Outcome.ABORTED : Outcome.OK);
+        });
+    }
+
+    /** The participants may have decided either way by now, so the coordinator waits for their decision and adopts it. */
+    @Override
+    public void recover() {
+        term.persistently().call(participants.get(0), new Request.StateRequest(id), state -> {
+            if (state == Outcome.PREPARED || state == Outcome.PRE_COMMITTED) {
+                term.after(options.timeoutNanos(), this::recover);
+            } else {
+                decide((Outcome) state);
+            }
+        });
+    }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.node.internal.sharded.data;
+
+import dev.faultline.node.wire.ByteReader;
+import dev.faultline.node.wire.ByteWriter;
+import dev.faultline.node.wire.MalformedException;
+
+/** What travels between two nodes, or between a client and a node. */
+public sealed interface Frame {
+
+    /** The first byte of every frame. The other reference clusters' client protocol never begins with it. */
+    byte MAGIC = 'S';
+
+    /** A message between the replicas of one Raft group. */
+    @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
+    record Consensus(int group, byte[] message) implements Frame {}
+
+    /**
+     * A request for the leader of a group.
+     *
+     * @param caller the node that waits for the answer, which may differ from the node that relays the call
+     */
+    record Call(int caller, long id, int group, Request request) implements Frame {}
+
+    /** A client's request for a router, which stops working on it when the client gives up. */
+    record ClientCall(long id, int timeoutMillis, Request request) implements Frame {}
+
+    /** The answer to the call with this caller and ID. For a client, the caller is 0. */
+    record Return(int caller, long id, Answer answer) implements Frame {}
+
+    default byte[] encode() {
+        ByteWriter to = new ByteWriter().u8(MAGIC);
+        Codec.FRAME.write(to, this);
+        return to.toBytes();
+    }
+
+    static boolean isFrame(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == MAGIC;
+    }
+
+    /** @throws MalformedException if these bytes are no frame */
+    static Frame decode(byte[] bytes) {
+        if (!isFrame(bytes)) {
+            throw new MalformedException("not a frame of the sharded cluster");
+        }
+        return Codec.FRAME.read(new ByteReader(bytes, 1));
+    }
+}

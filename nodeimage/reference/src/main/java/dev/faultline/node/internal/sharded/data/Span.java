@@ -1,0 +1,26 @@
+package dev.faultline.node.internal.sharded.data;
+
+import dev.faultline.node.option.Settings;
+import java.util.SortedMap;
+
+/** The keys of one table whose IDs are at least {@code from} and less than {@code to}, whether they exist or not. */
+public record Span(Key.Table table, long from, long to) {
+
+    public static Span of(Key key) {
+        return new Span(key.table(), key.id(), key.id() + 1);
+    }
+
+    public boolean contains(Key key) {
+        return key.table() == table && key.id() >= from && key.id() < to;
+    }
+
+    /** The entries of {@code records} that lie in this span. */
+    public <V> SortedMap<Key, V> of(SortedMap<Key, V> records) {
+        return records.subMap(new Key(table, from, Long.MIN_VALUE), new Key(table, Math.max(from, to), Long.MIN_VALUE));
+    }
+
+    @Override
+    public String toString() {
+        return Settings.word(table) + " " + from + (to == from + 1 ? "" : ".." + to);
+    }
+}
