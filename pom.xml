@@ -945,6 +945,7 @@
       <modules>
         <module>workloads/systems/files/image</module>
         <module>workloads/systems/spark/image</module>
+        <module>workloads/systems/sql/image</module>
       </modules>
     </profile>
     <!-- To take home: mvn -Pdist install puts all jars with their sources and Javadoc into the local repository, mvn -Pdist package

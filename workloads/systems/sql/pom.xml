@@ -12,7 +12,7 @@
 
   <artifactId>faultline-sql</artifactId>
   <name>Faultline SQL databases</name>
-  <description>Tests PostgreSQL, Patroni, MariaDB, Galera, and memcached in front of PostgreSQL.</description>
+  <description>Tests PostgreSQL, Patroni, MariaDB, Galera, memcached in front of PostgreSQL, and XA transactions.</description>
 
   <dependencies>
     <dependency>
@@ -49,4 +49,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- An image compiles these sources itself. The profile "images" checks them. -->
+      <resource>
+        <directory>image/src/main/java/dev/faultline/images/xa</directory>
+        <targetPath>dev/faultline/nodeimage/systems/xa</targetPath>
+        <excludes>
+          <exclude>**/package-info.java</exclude>
+        </excludes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -9,11 +9,13 @@ import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ChargedLosses;
 import dev.faultline.harness.measure.history.ClientTime;
 import dev.faultline.harness.measure.history.LostWrites;
+import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.internal.Episode;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +100,12 @@ public record Measurement(
                 new Goodput(history, calls, sent, conditions, sentTime.end())
                         .addTo(Delivery.of(sent, sentTime, conditions, Episode.of(faults.faults()), figures), faults),
                 List.copyOf(local));
+    }
+
+    /** Measures the shards with the same weights as the availability of the whole run. */
+    public ShardFigures of(ShardMeasurement shards, History service, Conditions conditions) {
+        CallTable calls = calls(service, operations(service, conditions), conditions);
+        return shards.of(calls, time(calls, conditions));
     }
 
     private static List<Operation> operations(History history, Conditions conditions) {

@@ -7,6 +7,7 @@ import dev.faultline.harness.metrics.sampling.NodeSampler;
 import dev.faultline.harness.metrics.sampling.Repeated;
 import dev.faultline.harness.metrics.sampling.ResponseTime;
 import dev.faultline.harness.metrics.sampling.Roles;
+import dev.faultline.harness.metrics.sampling.ShardSampler;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.HasLeader;
@@ -15,6 +16,7 @@ import dev.faultline.harness.system.TellsRole;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,6 +38,7 @@ public final class Observation implements Observing {
     private final long origin;
     private final JsonLines samples;
     private final JsonLines roles;
+    private final Optional<ShardSampler> shards;
     private final Set<Node> known = ConcurrentHashMap.newKeySet();
     private final List<Repeated> repeated = new CopyOnWriteArrayList<>();
 
@@ -46,6 +49,7 @@ public final class Observation implements Observing {
         this.origin = origin;
         this.samples = new JsonLines(folder.nodeMetrics());
         this.roles = new JsonLines(folder.roles());
+        this.shards = ShardSampler.of(system, folder, this::now);
         if (system instanceof HasLeader has && !(system instanceof TellsRole)) {
             repeat(
                     "leader",
@@ -64,6 +68,7 @@ public final class Observation implements Observing {
                 "response-" + node,
                 apart(RESPONSE_PACE, system.healthApart()),
                 new ResponseTime(node, system, samples, this::now));
+        shards.ifPresent(sampler -> repeat("shards-" + node, ShardSampler.PACE, () -> sampler.sample(node)));
         if (system instanceof TellsRole tells) {
             repeat("role-" + node, apart(ROLE_PACE, system.leaderApart()), new Roles(roles).of(node, tells, this::now));
         }
@@ -95,5 +100,6 @@ public final class Observation implements Observing {
         repeated.forEach(r -> r.await(Duration.ofNanos(Math.max(1, deadline - clock.nanos()))));
         samples.close();
         roles.close();
+        shards.ifPresent(ShardSampler::close);
     }
 }

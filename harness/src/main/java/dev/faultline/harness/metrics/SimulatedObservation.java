@@ -3,6 +3,7 @@ package dev.faultline.harness.metrics;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.metrics.sampling.Roles;
+import dev.faultline.harness.metrics.sampling.ShardSampler;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RunFolder;
@@ -12,6 +13,7 @@ import dev.faultline.harness.system.TellsRole;
 import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -28,12 +30,16 @@ public final class SimulatedObservation implements Observing {
     private final JsonLines samples;
     private final JsonLines changes;
     private final Map<String, Runnable> lookers = new TreeMap<>();
+    private final Optional<ShardSampler> shards;
     private boolean over;
 
     public SimulatedObservation(Cluster cluster, SystemUnderTest system, RunFolder folder, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.samples = new JsonLines(folder.nodeMetrics());
         this.changes = new JsonLines(folder.roles());
+        this.shards = ShardSampler.of(system, folder, scheduler::nanos);
+        shards.ifPresent(
+                sampler -> repeat(ShardSampler.PACE, () -> cluster.nodes().forEach(sampler::sample)));
         Roles roles = new Roles(changes);
         if (system instanceof TellsRole tells) {
             repeat(
@@ -78,5 +84,6 @@ public final class SimulatedObservation implements Observing {
         end();
         samples.close();
         changes.close();
+        shards.ifPresent(ShardSampler::close);
     }
 }

@@ -68,6 +68,10 @@ public enum Figure {
             Unit.DURATION,
             "per burst or fault: time until goodput is back",
             RunFigures::goodputRecovery),
+    TIME_IN_DOUBT(
+            "time-in-doubt", Unit.DURATION, "longest time that a transaction was in doubt", RunFigures::timeInDoubt),
+    TIME_BLOCKED(
+            "time-blocked", Unit.DURATION, "longest time that a transaction waited for locks", RunFigures::timeBlocked),
     BACKUP_RPO("backup-rpo", Unit.DURATION, "time span of the writes that the backup lacks", RunFigures::backupRpo),
     BACKUP_LAG("backup-lag", Unit.DURATION, "how far the backup's source was behind", RunFigures::backupLag),
     RESTORE_TIME("restore-time", Unit.DURATION, "time until clients read the restored backup", RunFigures::restoreTime);

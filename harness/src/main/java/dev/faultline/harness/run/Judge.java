@@ -28,6 +28,7 @@ import dev.faultline.harness.measure.breakdown.LevelComparison;
 import dev.faultline.harness.measure.breakdown.Partitions;
 import dev.faultline.harness.measure.breakdown.Takeovers;
 import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.option.Options;
@@ -69,7 +70,9 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.RequestCount;
 import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.ShardSample;
 import dev.faultline.harness.system.HasLogPatterns;
+import dev.faultline.harness.system.Sharded;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -236,8 +239,12 @@ public final class Judge {
                         () -> lines(folder.nodeMetrics(), NodeSample.class))
                 .with(RunConditions.offer(test, folder));
         History service = service(history);
-        return measurement(folder, checked, history, models)
+        Measurement measurement = measurement(folder, checked, history, models);
+        return measurement
                 .of(history, service, faults, conditions)
+                .withShards(shards(folder)
+                        .map(shards -> measurement.of(shards, service, conditions))
+                        .orElse(null))
                 .with(Elections.of(events, faults.faults()))
                 .with(
                         new Partitions(answers, levels).of(service, faults.faults(), events),
@@ -256,6 +263,16 @@ public final class Judge {
                                 ? null
                                 : PinnedClients.warning(service, workload, faults)
                                         .orElse(null));
+    }
+
+    private Optional<ShardMeasurement> shards(RunFolder folder) {
+        List<ShardSample> samples = lines(folder.shards(), ShardSample.class);
+        return system instanceof Sharded sharded && !samples.isEmpty()
+                ? Optional.of(new ShardMeasurement(
+                        samples,
+                        call -> workload.keys(call.function(), call.argument()),
+                        key -> sharded.position(key, options)))
+                : Optional.empty();
     }
 
     /** The operations whose success shows that the cluster was available. */

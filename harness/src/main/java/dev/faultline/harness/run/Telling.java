@@ -11,12 +11,15 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,7 @@ public final class Telling {
             MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
             load(console, metrics);
             metrics.balancing().forEach(group -> balancing(console, group, folder));
+            Optional.ofNullable(metrics.shards()).ifPresent(shards -> shards(console, shards));
         }
         AlertFigures.read(folder).map(AlertLines::of).ifPresent(lines -> lines.forEach(console::line));
         console.step(
@@ -120,6 +124,19 @@ public final class Telling {
                         + topology.nameOf(outage.node()) + ": traffic went on for "
                         + (outage.untilHeal() ? "at least " : "") + seconds(outage.trafficFor())
                         + ", and its share was back after " + seconds(outage.shareBackAfter())));
+    }
+
+    private static void shards(Console console, ShardFigures shards) {
+        String least = shards.shards().stream()
+                .filter(shard -> shard.uptime().upNanos() < shard.uptime().totalNanos())
+                .min(Comparator.comparing(shard -> (double) shard.uptime().upNanos()
+                        / (double) shard.uptime().totalNanos()))
+                .map(shard -> "; least available: " + shard.name() + ", " + Figures.percent(shard.uptime()))
+                .orElse("");
+        console.line(("  shards     longest time in doubt "
+                        + seconds(shards.inDoubt().longest()) + ", blocked on locks "
+                        + seconds(shards.blocked().longest()) + least)
+                .replace('\u00a0', ' '));
     }
 
     private static String seconds(@Nullable Long nanos) {

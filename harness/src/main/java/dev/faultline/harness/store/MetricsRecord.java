@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param balancing for each group behind a balancer whose requests could be counted
  * @param routingWarning says that pinned clients limit the availability; null if they do not
  * @param backup null unless the run took a backup
+ * @param shards null unless the system is sharded
  */
 public record MetricsRecord(
         Map<String, Map<String, Double>> okLatencyMillis,
@@ -50,7 +51,8 @@ public record MetricsRecord(
         List<String> servedLocally,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BalancingFigures> balancing,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String routingWarning,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BackupFigures backup) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BackupFigures backup,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ShardFigures shards) {
     public static final String ALL = "all";
     public static final String READS = "reads";
     public static final String MUTATIONS = "mutations";
@@ -102,6 +104,7 @@ public record MetricsRecord(
                 rate,
                 servedLocally,
                 List.of(),
+                null,
                 null,
                 null);
     }
@@ -218,21 +221,30 @@ public record MetricsRecord(
                 servedLocally,
                 balancing,
                 routingWarning,
-                backup);
+                backup,
+                shards);
     }
 
     /** With what is known about how requests were distributed over the nodes. */
     public MetricsRecord withDistribution(List<BalancingFigures> balanced, @Nullable String warning) {
-        return copy(balanced, warning, backup);
+        return copy(balanced, warning, backup, shards);
     }
 
     /** With the figures of the backup drill. */
     public MetricsRecord withBackup(@Nullable BackupFigures figures) {
-        return copy(balancing, routingWarning, figures);
+        return copy(balancing, routingWarning, figures, shards);
+    }
+
+    /** With the figures of a sharded system. */
+    public MetricsRecord withShards(@Nullable ShardFigures figures) {
+        return copy(balancing, routingWarning, backup, figures);
     }
 
     private MetricsRecord copy(
-            List<BalancingFigures> balanced, @Nullable String warning, @Nullable BackupFigures restored) {
+            List<BalancingFigures> balanced,
+            @Nullable String warning,
+            @Nullable BackupFigures restored,
+            @Nullable ShardFigures sharded) {
         return new MetricsRecord(
                 okLatencyMillis,
                 latencyMillis,
@@ -250,7 +262,8 @@ public record MetricsRecord(
                 servedLocally,
                 balanced,
                 warning,
-                restored);
+                restored,
+                sharded);
     }
 
     /** What the sides of a partition were asked; null when that is not known. */

@@ -170,6 +170,11 @@ public record RunFolder(Path path) {
         return path.resolve("balancing.jsonl");
     }
 
+    /** The shard maps and the waiting transactions that the nodes of a sharded system reported. */
+    public Path shards() {
+        return path.resolve("shards.jsonl");
+    }
+
     /** The requests that an open loop did not send, a line for each. */
     public Path dropped() {
         return path.resolve("dropped.jsonl");

@@ -206,7 +206,7 @@ abstract class AllOrNothing implements Checker {
             List<Cited> cited = new ArrayList<>();
             story.add(new Parts(change.operation()).who() + " sent " + noun + " " + change.id() + " for "
                     + keys(change.keys()) + ", and " + answer(change.operation()));
-            cited.add(Cited.lost(change.operation(), first.getValue().kind()));
+            cited.add(Cited.culprit(change.operation(), first.getValue().kind()));
             Effects before = change.outcome() == Outcome.OK ? null : firstShowing(change, earlier);
             if (before != null) {
                 story.add("an earlier read by " + new Parts(before.read).who() + " found " + state(change, before));

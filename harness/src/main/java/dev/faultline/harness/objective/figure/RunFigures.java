@@ -12,6 +12,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
 import dev.faultline.harness.store.RateFigures;
+import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.Uptime;
 import dev.faultline.harness.store.internal.Episode;
 import java.util.ArrayList;
@@ -232,6 +233,26 @@ public final class RunFigures {
                 : figure.apply(backup)
                         .map(nanos -> Measured.of((double) nanos, told + Unit.DURATION.print((double) nanos)))
                         .orElse(Measured.gap("no consistent backup was restored"));
+    }
+
+    public Measured timeInDoubt() {
+        return longestWait("was in doubt", ShardFigures::inDoubt);
+    }
+
+    public Measured timeBlocked() {
+        return longestWait("waited for locks", ShardFigures::blocked);
+    }
+
+    private Measured longestWait(String what, Function<ShardFigures, ShardFigures.Waits> kind) {
+        ShardFigures shards = metrics.shards();
+        if (shards == null) {
+            return Measured.gap("no node reported its waiting transactions");
+        }
+        ShardFigures.Waits waits = kind.apply(shards);
+        double nanos = (double) waits.longest();
+        String told = "the longest that a transaction " + what + " was " + Unit.DURATION.print(nanos)
+                + (waits.unfinished() > 0 ? ", and " + waits.unfinished() + " still waited at the end" : "");
+        return new Measured(List.of(new Measured.Sample(nanos, waits.unfinished() > 0, told)), List.of());
     }
 
     public Measured refused() {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -78,6 +79,7 @@ public final class TimeStack {
         new RateRow("reads", tally.reads, axis, noReads()).draw(html);
         new RateRow("writes", tally.mutations, axis, "none").draw(html);
         run.metrics().balancing().forEach(group -> group.replicas().forEach(each -> requestRow(html, each.node())));
+        Optional.ofNullable(run.metrics().shards()).ifPresent(shards -> new ShardRows(shards, axis).draw(html));
         run.observed().monitored().alerts().ifPresent(alerts -> {
             new AlertRows(alerts, axis).draw(html);
             new SeriesRows(alerts.prometheus().plots(), run.observed().monitored(), axis).draw(html);

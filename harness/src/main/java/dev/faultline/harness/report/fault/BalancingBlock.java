@@ -56,7 +56,7 @@ public record BalancingBlock(List<BalancingFigures> groups, ServiceNames names) 
         return nanos == null ? Figures.DASH : Figures.duration(nanos);
     }
 
-    private static void table(Html html, List<String> heads, Stream<List<String>> rows) {
+    static void table(Html html, List<String> heads, Stream<List<String>> rows) {
         html.open("table", "class", "stackable").open("thead").open("tr");
         for (int i = 0; i < heads.size(); i++) {
             html.leaf("th", heads.get(i), "class", i == 0 ? "" : "n");

@@ -13,6 +13,7 @@ import dev.faultline.harness.report.fault.BalancingBlock;
 import dev.faultline.harness.report.fault.FaultTable;
 import dev.faultline.harness.report.fault.LoadBlock;
 import dev.faultline.harness.report.fault.RecoveryBlock;
+import dev.faultline.harness.report.fault.ShardBlock;
 import dev.faultline.harness.report.parts.Block;
 import dev.faultline.harness.report.parts.PageHead;
 import dev.faultline.harness.report.parts.VerdictSign;
@@ -110,6 +111,8 @@ public final class Page {
         if (load != null) {
             blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw));
         }
+        Optional.ofNullable(run.metrics().shards())
+                .ifPresent(shards -> blocks.add(new Block("shards", "Shards", new ShardBlock(shards)::draw)));
         if (!run.metrics().balancing().isEmpty()) {
             BalancingBlock balancing = new BalancingBlock(run.metrics().balancing(), run.names());
             blocks.add(new Block("balancing", "Balancing", balancing::draw));

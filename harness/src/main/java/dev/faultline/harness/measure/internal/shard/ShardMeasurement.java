@@ -1,0 +1,97 @@
+package dev.faultline.harness.measure.internal.shard;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.measure.history.CallTable;
+import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.store.ShardFigures;
+import dev.faultline.harness.store.ShardMap;
+import dev.faultline.harness.store.Uptime;
+import dev.faultline.harness.store.internal.ShardSample;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Measures a sharded system. Load and availability come from the history and not from the nodes, so they show what the
+ * clients experienced.
+ *
+ * @param samples at least one
+ * @param keys the keys that an operation names
+ * @param position where a key lies in the shard map
+ */
+public record ShardMeasurement(
+        List<ShardSample> samples, Function<Operation, List<Long>> keys, LongUnaryOperator position) {
+
+    public ShardFigures of(CallTable calls, ClientTime time) {
+        long end = Math.max(time.end(), samples.get(samples.size() - 1).at());
+        Steps steps = Steps.until(end);
+        MapHistory maps = new MapHistory(samples);
+        Map<String, Tally> tallies = new TreeMap<>();
+        Set<Long> used = new HashSet<>();
+        for (int call = 0; !maps.isEmpty() && call < calls.loadSize(); call++) {
+            ShardMap map = maps.at(calls.invokedAt(call));
+            Map<String, Set<Long>> byShard = keys.apply(calls.operation(call)).stream()
+                    .collect(Collectors.groupingBy(
+                            key -> map.at(position.applyAsLong(key)).name(), Collectors.toSet()));
+            for (Map.Entry<String, Set<Long>> shard : byShard.entrySet()) {
+                used.addAll(shard.getValue());
+                tallies.computeIfAbsent(shard.getKey(), name -> new Tally(steps))
+                        .add(shard.getValue(), calls, time, call);
+            }
+        }
+        return new ShardFigures(
+                steps.nanos(),
+                WaitTimes.of(samples, ShardSample::inDoubt, steps),
+                WaitTimes.of(samples, ShardSample::blocked, steps),
+                tallies.entrySet().stream()
+                        .map(shard -> shard.getValue().figures(shard.getKey()))
+                        .sorted(Comparator.comparingLong(shard -> -shard.operations()))
+                        .toList(),
+                maps.rebalancings(used.stream().mapToLong(position::applyAsLong).toArray()),
+                maps.placements(end));
+    }
+
+    /** The operations on one shard. */
+    private static final class Tally {
+        private final Steps steps;
+        private final int[] began;
+        private final Map<Long, Long> byKey = new TreeMap<>();
+        private final BitSet answered = new BitSet();
+        private final BitSet failing = new BitSet();
+        private Uptime uptime = Uptime.NONE;
+
+        Tally(Steps steps) {
+            this.steps = steps;
+            this.began = new int[steps.count()];
+        }
+
+        void add(Set<Long> named, CallTable calls, ClientTime time, int call) {
+            named.forEach(key -> byKey.merge(key, 1L, Long::sum));
+            int first = steps.of(calls.invokedAt(call));
+            began[first]++;
+            uptime = uptime.and(new Uptime(calls.down(call) ? 0 : time.weight(call), time.weight(call)));
+            (calls.down(call) ? failing : answered).set(first, Math.max(first, steps.of(calls.completedAt(call))) + 1);
+        }
+
+        ShardFigures.Shard figures(String name) {
+            Map.Entry<Long, Long> hottest = Collections.max(byKey.entrySet(), Map.Entry.comparingByValue());
+            return new ShardFigures.Shard(
+                    name,
+                    Arrays.stream(began).asLongStream().sum(),
+                    uptime,
+                    hottest.getKey(),
+                    hottest.getValue(),
+                    Arrays.stream(began).boxed().toList(),
+                    failing.stream().filter(step -> !answered.get(step)).boxed().toList());
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.faultline.harness.measure.internal.shard;
+
+import dev.faultline.harness.store.ShardFigures.Waits;
+import dev.faultline.harness.store.internal.ShardSample;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Times the transactions that samples list. A wait goes on while its node is down, if a later sample lists it again. */
+final class WaitTimes {
+    private WaitTimes() {}
+
+    private record Span(long first, long last) {}
+
+    /** @param samples in the order of their times */
+    static Waits of(List<ShardSample> samples, Function<ShardSample, List<String>> names, Steps steps) {
+        Map<String, Span> spans = new HashMap<>();
+        Map<String, List<String>> lastOfNode = new HashMap<>();
+        for (ShardSample sample : samples) {
+            lastOfNode.put(sample.node(), names.apply(sample));
+            for (String name : names.apply(sample)) {
+                spans.merge(name, new Span(sample.at(), sample.at()), (old, now) -> new Span(old.first(), now.last()));
+            }
+        }
+        LongSummaryStatistics times = spans.values().stream()
+                .mapToLong(span -> span.last() - span.first())
+                .summaryStatistics();
+        long unfinished =
+                lastOfNode.values().stream().flatMap(List::stream).distinct().count();
+        return new Waits(Math.max(0, times.getMax()), times.getSum(), (int) unfinished, series(spans, steps));
+    }
+
+    private static List<Integer> series(Map<String, Span> spans, Steps steps) {
+        NavigableMap<Long, Integer> changes = new TreeMap<>();
+        for (Span span : spans.values()) {
+            changes.merge(span.first(), 1, Integer::sum);
+            changes.merge(span.last() + 1, -1, Integer::sum);
+        }
+        int[] most = new int[steps.count()];
+        int waiting = 0;
+        long since = 0;
+        for (Map.Entry<Long, Integer> change : changes.entrySet()) {
+            for (int step = steps.of(since); step <= steps.of(change.getKey() - 1); step++) {
+                most[step] = Math.max(most[step], waiting);
+            }
+            waiting += change.getValue();
+            since = change.getKey();
+        }
+        return Arrays.stream(most).boxed().toList();
+    }
+}
