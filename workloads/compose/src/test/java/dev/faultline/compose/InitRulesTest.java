@@ -109,6 +109,11 @@ class InitRulesTest {
         programs in one source tree | main: {build: web, ports: [8000]}, books: {build: web}, users: {build: web} \
           | calls: [books, users] books: nodes: [books] port: 81 # Guess: it needs no other group.
         an address on the host | api: {image: a/api, expose: [80], environment: ['DB=host.docker.internal:5432']} | # To do: if host.docker
+        a gateway without a database | gateway: {image: a/gw, expose: [8762]}, api: {image: a/api, expose: [81]} | client: http://
+        an application with a tool's name | shop.test: {build: web, ports: [80], depends_on: [db]}, db: {image: mysql} | entry: shop.test
+        pages that a server renders | shop-ui: {image: a/ui, expose: [80], environment: ['EUREKA_URL=http://d:81']}, d: {image: a/d} \
+          | entry: shop-ui
+        plain HTTP beside HTTPS | api: {image: a/api, expose: [71, 72], environment: ['ASPNETCORE_URLS=https://+:71;http://+:72']} | port: 72
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {

@@ -30,6 +30,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     private static final Pattern PART_OF_SYSTEM =
             Pattern.compile("(?<![a-z])(?:api|backend|service|node|master|slave|primary|replica|secondary)(?![a-z])");
     private static final Pattern FRONT_END = Pattern.compile("front|react|vue|angular|svelte|(?:^|[-_])(?:client|ui)$");
+    private static final Pattern SERVER_SIDE = Pattern.compile("(?i)eureka_|eureka\\.client|spring.datasource");
     private static final Pattern SENTINEL = Pattern.compile("--sentinel|redis-sentinel|valkey-sentinel");
     private static final Pattern SETUP =
             Pattern.compile("(?i)(?<![a-z])(?:init|(?:setup|creator)(?![a-z]))|setup$|init$");
@@ -60,7 +61,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** A front end runs in the browser, so it neither needs the other services nor shows their outages. */
     static boolean isFrontEnd(Clues service) {
-        return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find();
+        return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find() && !service.says(SERVER_SIDE);
     }
 
     /** Whether it seems to set up running nodes and exit, and no service waits for it. */
@@ -84,6 +85,10 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && !isFrontEnd(service)
                 && !name.contains("sentinel")
                 && ((service.isBuilt() && name.matches(".*(?:manager|rest).*"))
+                        || (service.isBuilt()
+                                && name.matches(".*(?:test|base).*")
+                                && !service.service().ports().isEmpty())
+                        || FRONT_END.matcher(name).find()
                         || services.stream()
                                 .filter(user -> Product.isOwnProgram(user)
                                         && !isCalled(user, TOOL)

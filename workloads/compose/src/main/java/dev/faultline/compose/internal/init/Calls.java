@@ -96,7 +96,8 @@ record Calls(List<Tier> all, List<Clues> services) {
                         && !other.reach().contains(gateway))
                 .filter(other ->
                         other.first().isBuilt() || Product.isOwnProgram(other.first()) || !other.calls.isEmpty())
-                .filter(other -> !other.name().matches("(?i).*(?:worker|consumer).*"))
+                .filter(other -> !other.name().matches("(?i).*(?:worker|consumer).*")
+                        || !other.first().service().ports().isEmpty())
                 .forEach(gateway::assumeCall);
     }
 

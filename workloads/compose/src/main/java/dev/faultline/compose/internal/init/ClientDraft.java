@@ -77,8 +77,10 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private boolean speaksHttp() {
         Tier entry = guess.entry();
         boolean usualPort = entryPort().filter(PortGuess::isHttp).isPresent();
-        boolean hasTiers = entry.product.isPresent() || entry.reach().stream().anyMatch(Tier::isStore);
-        return !entry.first().says(GRPC) && (usualPort || (hasTiers && !entry.forwardsTcp()));
+        boolean hasTiers = entry.product.isPresent()
+                || Product.isOwnProgram(entry.first())
+                || entry.reach().stream().anyMatch(Tier::isStore);
+        return !entry.first().says(GRPC) && (usualPort || entry.isGateway() || (hasTiers && !entry.forwardsTcp()));
     }
 
     private Optional<Integer> entryPort() {

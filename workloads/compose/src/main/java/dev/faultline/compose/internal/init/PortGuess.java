@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record PortGuess(int number, boolean doubtful) {
     private static final Pattern LISTENS = Pattern.compile(
             "(?m)(?:^(?:bind|listen) (?:\\S*:)?"
-                    + "|^(?:HTTP_|SERVER_|APP_|API_|LISTEN_|ASPNETCORE_HTTP_)?PORTS?=|_URLS=http://[+*0.]+:|^listen_port ?= ?"
+                    + "|^(?:HTTP_|SERVER_|APP_|API_|LISTEN_|ASPNETCORE_HTTP_)?PORTS?=|_URLS=\\S*?http://[+*0.]+:|^listen_port ?= ?"
                     + "|server\\.port=|^command .*?(?:--port[ =]|0\\.0\\.0\\.0:)|(?i:entrypoints?)\\.\\w+\\.address=:)(\\d{1,5})\\b");
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(\\w+?)_+PORT=(\\d{1,5})$");
