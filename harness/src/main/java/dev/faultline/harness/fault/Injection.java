@@ -1,6 +1,7 @@
 package dev.faultline.harness.fault;
 
 import java.time.Duration;
+import java.util.Set;
 
 /** An active fault. */
 public interface Injection {
@@ -26,6 +27,14 @@ public interface Injection {
 
     /** Removes the fault and returns when it is gone. It may be called again after it has thrown. */
     void heal();
+
+    /**
+     * The nodes besides {@link Fault#restarted} whose process a supervisor has restarted in reaction to the fault. It is called after
+     * the heal.
+     */
+    default Set<String> alsoRestarted() {
+        return Set.of();
+    }
 
     /**
      * The evidence from before, during and after the fault. It is called after the heal, even a failed one, because

@@ -13,6 +13,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.image.Once;
 import dev.faultline.harness.image.Systems;
+import dev.faultline.harness.option.Option;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.Origin;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The settings of {@code x-faultline}, applied to services that no Compose file describes, such as those of Kubernetes manifests.
@@ -113,14 +115,17 @@ public final class ForeignServices {
      * A builder that lacks only the provider.
      *
      * @param word the system's name on the command line
+     * @param options the provider's own options
      */
-    public Systems builder(String word) {
+    public Systems builder(String word, Option... options) {
         int count = members.size();
         Systems systems = ComposeSystem.builder(
                         file.project().name(),
                         trial,
                         node -> () -> places.on(node).at().need("image").text())
                 .members(node -> members.get((Integer.parseInt(node.substring(1)) - 1) % count))
+                .options(Stream.concat(trial.options().stream(), Stream.of(options))
+                        .toArray(Option[]::new))
                 .nodes(new NodeRange(count, count, count))
                 .origin(new Origin(word, PlainYaml.of(secrets.masked())));
         return trial.once().isEmpty() ? systems : systems.once(steps());

@@ -4,6 +4,7 @@ import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.Contexts;
 import dev.faultline.kubernetes.internal.system.Description;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -109,7 +110,7 @@ public final class KubernetesSystem {
             ClusterChoice choice = new ClusterChoice(kubeconfig, context, namespace, toolsImage);
             return description
                     .settings()
-                    .builder(word)
+                    .builder(word, ApiFaults.IMAGES)
                     .provider(new KubernetesSource(client, choice, allowed, description.subject()))
                     .build();
         } catch (IllegalArgumentException e) {

@@ -127,15 +127,33 @@ final class ProxiedNode {
         restore(Rules.losses(old.losses().stream()
                 .map(loss -> new Rules.Loss(moved.apply(loss.peer()), loss.probability()))
                 .toList()));
-        for (Node peer : byOldAddress.values()) {
-            plan.movePeer(peer.name(), peer.address());
-            plan.toPeer(peer.name()).forEach(spec -> proxies.reroute(spec.name(), spec.address() + ":" + spec.port()));
-            onNode(() -> {
-                probe.addPeer(peer.address());
-                return peer;
-            });
-        }
+        whileUnreachable(byOldAddress.keySet(), () -> byOldAddress.values().forEach(this::follow));
         restore(Rules.onlyRedirects(plan.specs(), gateway));
+    }
+
+    private void follow(Node peer) {
+        plan.movePeer(peer.name(), peer.address());
+        plan.toPeer(peer.name()).forEach(spec -> proxies.reroute(spec.name(), spec.address() + ":" + spec.port()));
+        onNode(() -> {
+            probe.addPeer(peer.address());
+            return peer;
+        });
+    }
+
+    /** Toxiproxy cannot change a proxy that is connecting, and connecting to an address that is gone takes minutes to fail. */
+    private void whileUnreachable(Collection<String> addresses, Runnable action) {
+        String each = "for address in " + String.join(" ", addresses) + "; do %s || exit; done";
+        run(each.replace("%s", "ip route replace unreachable $address"));
+        try {
+            run(each.replace("%s", "ss -K -tnH state syn-sent dst $address"));
+            action.run();
+        } finally {
+            run(each.replace("%s", "ip route del unreachable $address"));
+        }
+    }
+
+    private void run(String script) {
+        orThrow(script, onNode(() -> node.shell().script(script)));
     }
 
     /** Resets the connections to peers that pass no proxy. */

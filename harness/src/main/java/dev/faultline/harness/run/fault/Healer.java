@@ -8,7 +8,9 @@ import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,7 +107,12 @@ final class Healer {
     private void undo(FaultWindow window) {
         Await.until(field.clock(), TO_HEAL, PACE, () -> tryHeal(window) || window.healAttempts >= HEAL_ATTEMPTS);
         // At once: what becomes of the new processes while recovery is awaited was not asked for.
-        watch.restarted(window.fault.restarted(), "after " + window.planned.name());
+        Set<String> restarted = new LinkedHashSet<>(window.fault.restarted());
+        Injection injection = window.injection;
+        if (injection != null) {
+            restarted.addAll(injection.alsoRestarted());
+        }
+        watch.restarted(restarted, "after " + window.planned.name());
         if (window.fault.addsNodes()) {
             watch.rewired();
         }

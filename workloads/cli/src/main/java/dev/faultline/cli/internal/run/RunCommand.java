@@ -16,6 +16,7 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hosts.HostSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import dev.faultline.search.GuidedSearch;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.sweep.Outcome;
@@ -72,8 +73,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--dry-run",
-            description = "Checks the options, the Compose file and the schedule for mistakes, and exits without"
-                    + " starting a cluster.")
+            description =
+                    "Checks the options, the Compose file and the schedule for mistakes, and exits without"
+                            + " starting a cluster. On Kubernetes it also checks your permissions and lists the steps of the run.")
     boolean dryRun;
 
     @Mixin
@@ -165,6 +167,12 @@ public final class RunCommand implements Callable<Integer> {
         reported.notes().forEach(console::line);
         if (dryRun) {
             console.line(Telling.headline(asked, source.name()));
+            if (source instanceof KubernetesSource cluster) {
+                List<String> steps = cluster.dryRun(
+                        lacking -> options.resolve(first, kinds -> lacking).faults());
+                console.line("In the context " + cluster.choice().context().orElse("") + ", Faultline would:");
+                steps.forEach(step -> console.line("  - " + step));
+            }
             String sentence = "The options and files are accepted. This was a dry run, so nothing was tested.";
             console.line(sentence);
             reported.cases().accept(TestCase.of(RunResults.name(asked), TestCase.Status.SKIPPED, sentence));

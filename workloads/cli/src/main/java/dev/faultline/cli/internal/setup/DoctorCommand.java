@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code faultline doctor}: what is there, what is missing and what to do. */
 @Command(
@@ -18,15 +19,27 @@ import picocli.CommandLine.Command;
         },
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
+    @Mixin
+    KubernetesChecks kubernetes = new KubernetesChecks();
 
     @Override
     public Integer call() {
-        List<Finding> findings = Doctor.ofThisMachine().examine();
+        if (kubernetes.onlyRole) {
+            System.out.print(kubernetes.role());
+            return ExitCode.VALID;
+        }
+        List<Finding> findings = kubernetes.areAskedFor()
+                ? kubernetes.findings()
+                : Doctor.ofThisMachine().examine();
         for (Finding finding : findings) {
             System.out.printf(Locale.ROOT, "  %-8s %-22s %s%n", word(finding.state()), finding.name(), finding.seen());
             if (!finding.advice().isEmpty()) {
                 System.out.printf(Locale.ROOT, "  %-8s %-22s -> %s%n", "", "", finding.advice());
             }
+        }
+        if (kubernetes.areAskedFor()) {
+            System.out.print("Faultline needs this role, which doctor --role prints alone:\n"
+                    + kubernetes.role().indent(2));
         }
         boolean missing = findings.stream().anyMatch(f -> f.state() == Finding.State.MISSING);
         System.out.println(

@@ -19,9 +19,13 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.internal.ShellQuoting;
+import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.net.Network;
+import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.kubernetes.internal.disruption.ClusterEvents;
+import dev.faultline.kubernetes.internal.disruption.LivenessRestarts;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
@@ -55,7 +59,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The pods of a run. Kubernetes creates their containers, so starting one only ends a fault that holds it down. */
-final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedProcesses, InjectsFaults {
+final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedProcesses, InjectsFaults, TellsEvents {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesCluster.class);
     private static final Duration LOGS_APART = Duration.ofMillis(250);
 
@@ -63,6 +67,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     private final Placement placement;
     private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
     private final PodNetwork network;
+    private final ClusterEvents events;
 
     /**
      * Deploys the system or attaches to it, and returns when its pods are ready. If that fails, nothing is left behind.
@@ -97,6 +102,8 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         }
         subject.service().ifPresent(service -> EntryService.route(site.client(), service, nodes));
         followLogs();
+        this.events = site.namespace()
+                .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
         AllAtOnce.each(nodes, node -> node.pod().process());
     }
@@ -198,6 +205,16 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public Injection inject(Fault fault, Field field) {
+        watchdog().requireWatching();
+        return new LivenessRestarts(fault, field, events, () -> withClockMargin(fault, field));
+    }
+
+    @Override
+    public List<NodeEvent> events(long originNanos) {
+        return events.since(originNanos);
+    }
+
+    private Injection withClockMargin(Fault fault, Field field) {
         long uncertainty = nodes.stream()
                 .mapToLong(node -> node.pod().offset().uncertaintyNanos())
                 .max()

@@ -10,6 +10,7 @@ import dev.faultline.harness.system.Action;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.DryRun;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Preflight;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of a kubeconfig, as the provider of one system. */
@@ -27,8 +29,7 @@ public final class KubernetesSource implements ProviderSource {
     public static final String NAME = "kubernetes";
 
     /** The kinds of fault that work through the containers of tools. */
-    static final Set<String> BY_TOOLS =
-            Set.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill");
+    static final Set<String> BY_TOOLS = Set.copyOf(ApiFaults.OTHERS);
 
     /** Those of them whose proofs compare the times of several pods. */
     static final Set<String> ON_NETWORK = Set.of("partition", "slow", "loss", "connection", "partition+kill");
@@ -83,23 +84,40 @@ public final class KubernetesSource implements ProviderSource {
 
     @Override
     public Map<String, String> lacking(List<String> kinds) {
+        return lacking(preflight());
+    }
+
+    /**
+     * Makes the checks of a run that change nothing, and lists its steps.
+     *
+     * @param faults the kinds of fault of the run, given those that are lacking
+     */
+    public List<String> dryRun(Function<Map<String, String>, List<String>> faults) {
+        Preflight found = examine(false);
+        return DryRun.steps(choice, manifests(), found.allowsTools(), faults.apply(lacking(found)));
+    }
+
+    private Map<String, String> lacking(Preflight found) {
         Map<String, String> lacking = new TreeMap<>(NEVER);
-        lacking.putAll(preflight().require().lacking());
+        lacking.putAll(found.require().lacking());
         lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
         return lacking;
     }
 
     private synchronized Preflight preflight() {
         if (preflight == null) {
-            List<HasMetadata> manifests = manifests();
-            if (choice.namespace().isPresent()) {
-                preflight = Preflight.toAttach(client, choice.namespace().get(), manifests, choice.toolsImage());
-            } else {
-                ManifestGuard.of(client, allowed).check(manifests, Subject.SOME_NAMESPACE);
-                preflight = Preflight.toDeploy(client, manifests, choice.toolsImage(), true, Clock.system());
-            }
+            preflight = examine(true);
         }
         return preflight;
+    }
+
+    private Preflight examine(boolean thorough) {
+        List<HasMetadata> manifests = manifests();
+        if (choice.namespace().isPresent()) {
+            return Preflight.toAttach(client, choice.namespace().get(), manifests, choice.toolsImage());
+        }
+        ManifestGuard.of(client, allowed).check(manifests, Subject.SOME_NAMESPACE);
+        return Preflight.toDeploy(client, manifests, choice.toolsImage(), thorough, Clock.system());
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.safety.Guarded;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -41,7 +40,6 @@ record ApiFault(ApiKind of, String shape, SortedSet<String> targets, List<String
 
     @Override
     public Injection inject(Field field) {
-        ((Guarded) field.cluster()).watchdog().requireWatching();
         return of.inject(field, this);
     }
 

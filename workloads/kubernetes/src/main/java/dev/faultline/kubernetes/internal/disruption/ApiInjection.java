@@ -74,6 +74,13 @@ abstract class ApiInjection implements Injection {
         measurements.put(name, value);
     }
 
+    final List<Workload> workloads(Collection<String> nodes) {
+        return nodes.stream()
+                .map(node -> new Workload(cluster.client(), cluster.controller(node)))
+                .distinct()
+                .toList();
+    }
+
     final Pod before(String node) {
         return Objects.requireNonNull(before.get(node));
     }
@@ -93,17 +100,16 @@ abstract class ApiInjection implements Injection {
         return gone;
     }
 
-    /** Binds each node to its new pod as soon as the old one is gone, so that clients reach it without delay. */
+    /** Waits until the nodes' pods are gone, and binds all nodes at once, because binding needs the other nodes' pods to stay. */
     final void follow(Collection<String> nodes) {
         List<String> pending = new ArrayList<>(nodes);
         while (!pending.isEmpty()) {
             await(
                     "Kubernetes did not remove the pod of " + String.join(" or ", pending),
                     () -> pending.stream().anyMatch(this::isGone));
-            List<String> gone = pending.stream().filter(this::isGone).toList();
-            rebind(gone);
-            pending.removeAll(gone);
+            pending.removeIf(this::isGone);
         }
+        rebind(nodes);
     }
 
     /** Binds those of these nodes to their new pods that are still bound to their old ones. */

@@ -72,13 +72,13 @@ public record NodeDrain() implements ApiKind {
                     .filter(node -> host.equals(before(node).getSpec().getNodeName()))
                     .toList());
             await("the evicted pods did not end", () -> evicted.stream().allMatch(this::isGone));
-            for (String node : evicted) {
-                Workload workload = new Workload(cluster.client(), cluster.controller(node));
-                await("the scheduler did not decide about the successor of " + node, () -> isDecided(workload));
-                // A pod with a local volume cannot move, and waits for the heal.
-                if (workload.pods().stream().noneMatch(Drain::isUnschedulable)) {
-                    rebind(List.of(node));
-                }
+            List<Workload> workloads = workloads(evicted);
+            await(
+                    "the scheduler did not decide about the new pods",
+                    () -> workloads.stream().allMatch(Drain::isDecided));
+            // A pod with a local volume cannot move, and waits for the heal.
+            if (workloads.stream().flatMap(workload -> workload.pods().stream()).noneMatch(Drain::isUnschedulable)) {
+                rebind(evicted);
             }
         }
 

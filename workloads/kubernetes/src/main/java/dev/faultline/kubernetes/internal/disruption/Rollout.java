@@ -2,7 +2,6 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,16 +20,9 @@ abstract class Rollout extends ApiInjection {
     /** Adds the finding of whether the node's new pod was made from the changed template. */
     abstract void proveChanged(String node, Pod successor);
 
-    final List<Workload> workloads() {
-        return nodes.stream()
-                .map(node -> new Workload(cluster.client(), cluster.controller(node)))
-                .distinct()
-                .toList();
-    }
-
     /** Merges these fields into the template, and waits until every node has a new pod that is ready. */
     final Rollout roll(Map<String, Object> template) {
-        workloads().forEach(workload -> workload.change(Map.of("template", template)));
+        workloads(nodes).forEach(workload -> workload.change(Map.of("template", template)));
         follow(nodes);
         awaitReady(nodes);
         return this;

@@ -66,13 +66,13 @@ public record RolloutUpgrade() implements ApiKind {
         }
 
         Injection start() {
-            if (workloads().size() > 1) {
+            if (workloads(nodes).size() > 1) {
                 throw new IllegalStateException(
                         "one image fits one workload; aim the fault at one, as in " + ApiFaults.UPGRADE + "@"
-                                + workloads().get(0).controller().name());
+                                + workloads(nodes).get(0).controller().name());
             }
             List<String> images = Words.list(field.options().get(ApiFaults.IMAGES.name()));
-            String present = workloads().get(0).template().getSpec().getContainers().stream()
+            String present = workloads(nodes).get(0).template().getSpec().getContainers().stream()
                     .filter(each -> each.getName().equals(container))
                     .map(Container::getImage)
                     .findFirst()

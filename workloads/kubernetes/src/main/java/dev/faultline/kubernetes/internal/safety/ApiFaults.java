@@ -1,6 +1,5 @@
 package dev.faultline.kubernetes.internal.safety;
 
-import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.option.Option;
 import java.util.List;
 
@@ -22,7 +21,8 @@ public final class ApiFaults {
             "NAME:TAG,...");
 
     /** The kinds that act inside a pod, through a container of Faultline's tools. */
-    static final List<String> OTHERS = Faults.names(Faults.WITH_COMBINED);
+    public static final List<String> OTHERS =
+            List.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill");
 
     private ApiFaults() {}
 }

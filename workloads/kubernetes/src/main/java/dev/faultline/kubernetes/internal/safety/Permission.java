@@ -21,7 +21,8 @@ record Permission(String group, List<String> resources, List<String> verbs, List
             of("", "pods", "get list watch create delete"),
             of("", "pods/log", "get"),
             of("", "pods/portforward", "get create"),
-            of("", "services", "get list"),
+            of("", "pods/exec", "get create"),
+            of("", "services", "get list create delete"),
             of("", "events", "list watch"),
             of("apps", WORKLOADS, "get list"),
             of("", "configmaps", "get create patch delete"),
@@ -36,7 +37,7 @@ record Permission(String group, List<String> resources, List<String> verbs, List
     private static final List<Permission> TO_DEPLOY = List.of(
             of("", "namespaces", "list create delete"),
             of("apps", WORKLOADS, "create"),
-            of("", "services", "create"),
+            of("", "pods", "deletecollection"),
             of("", "nodes", "get patch").only(ApiFaults.DRAIN),
             of(RBAC, "clusterroles clusterrolebindings", "create").only(ApiFaults.DRAIN));
 

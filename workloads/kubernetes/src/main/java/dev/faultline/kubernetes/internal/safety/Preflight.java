@@ -4,15 +4,19 @@ import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a cluster allows Faultline to do, found out before anything starts.
@@ -25,7 +29,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
     /** The label by which the owner of a namespace lets Faultline attach to its workloads. */
     public static final String OPT_IN = "faultline.dev/allow-faults";
 
-    private static final String GRANT = "; grant the role that ./faultline doctor --context prints";
+    private static final String GRANT = "; grant the role that doctor --role prints";
 
     public Preflight {
         obstacles = List.copyOf(obstacles);
@@ -60,6 +64,33 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
             found.admit(Admission.inNewNamespace(client, toolsImage, clock));
         }
         return found.result();
+    }
+
+    /** Examines a cluster for no particular system. */
+    public static Preflight of(ClusterChoice choice) {
+        try (KubernetesClient client = new KubernetesClientBuilder()
+                .withConfig(Contexts.config(choice.kubeconfig(), choice.context()))
+                .build()) {
+            return choice.namespace()
+                    .map(namespace -> toAttach(client, namespace, List.of(), choice.toolsImage()))
+                    .orElseGet(() -> toDeploy(client, List.of(), choice.toolsImage(), true, Clock.system()));
+        }
+    }
+
+    /** The provider's kinds of fault that can be had. */
+    public List<String> available() {
+        return offered().filter(kind -> !lacking.containsKey(kind)).toList();
+    }
+
+    /** The provider's other kinds of fault, each with its reason. */
+    public Map<String, String> unavailable() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        offered().filter(lacking::containsKey).forEach(kind -> reasons.put(kind, lacking.get(kind)));
+        return reasons;
+    }
+
+    private static Stream<String> offered() {
+        return Stream.concat(ApiFaults.OTHERS.stream(), ApiFaults.ALL.stream());
     }
 
     /** The manifest of the Role for attaching in a namespace, or of the ClusterRole for deploying. */

@@ -1,0 +1,70 @@
+package dev.faultline.kubernetes.internal.safety;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Lists what a run would do to a cluster. */
+public final class DryRun {
+    private static final String HOLDS = "change a pod's image name to hold it down, and give it the same image back";
+    private static final Map<String, String> CHANGES = Map.of(
+            ApiFaults.DELETE,
+            "delete pods",
+            ApiFaults.EVICT,
+            "evict pods",
+            ApiFaults.SCALE,
+            "change a replica count by one, and change it back",
+            ApiFaults.RESTART,
+            "set the annotation restartedAt in a pod template, which stays",
+            ApiFaults.UPGRADE,
+            "change the image in a pod template",
+            ApiFaults.DRAIN,
+            "cordon a node, evict the system's pods from it, and uncordon it",
+            "kill",
+            HOLDS,
+            "restart",
+            HOLDS,
+            "partition+kill",
+            HOLDS);
+
+    private DryRun() {}
+
+    /**
+     * One line for each step.
+     *
+     * @param objects the manifests, or the workloads to attach to
+     * @param tools whether containers of tools would be added to the pods
+     */
+    public static List<String> steps(
+            ClusterChoice choice, List<? extends HasMetadata> objects, boolean tools, List<String> faults) {
+        boolean attached = choice.namespace().isPresent();
+        List<String> steps = new ArrayList<>();
+        if (!attached) {
+            steps.add("delete the namespaces of dead runs, and create a namespace " + Leftovers.PREFIX + "ID");
+        }
+        steps.add("create a relay pod, and a watchdog with a ConfigMap, a Job, a service account and roles");
+        for (HasMetadata object : objects) {
+            String own = object.getMetadata().getNamespace();
+            steps.add((attached ? "attach to " : "create ") + object.getKind() + " "
+                    + object.getMetadata().getName()
+                    + (own == null || own.startsWith(Leftovers.PREFIX) ? "" : " in the namespace " + own));
+        }
+        if (tools) {
+            steps.add("add ephemeral containers of " + choice.toolsImage() + " to the pods, and proxy their traffic");
+        }
+        steps.add("run the workload, which writes data" + (attached ? " that stays" : ""));
+        faults.forEach(kind -> steps.add(
+                "for " + kind + ", " + CHANGES.getOrDefault(kind, "act inside the pods, and take that back")));
+        steps.add(
+                attached
+                        ? "remove the relay and the watchdog"
+                                + (tools ? "; the ended ephemeral containers stay listed in the pods" : "")
+                        : "delete the namespace and every object that it created");
+        steps.add("leave it to the watchdog to undo the faults after " + Excerpts.seconds(Watchdog.SILENCE)
+                + " without a heartbeat");
+        return steps;
+    }
+}
