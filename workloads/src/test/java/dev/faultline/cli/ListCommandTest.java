@@ -6,7 +6,6 @@ import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.Catalogue;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.NamedOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,8 @@ class ListCommandTest {
     void a_part_can_be_listed_alone() {
         assertThat(Terminal.run("list", "faults").out())
                 .startsWith("faults")
-                .hasSize(1 + Faults.WITH_COMBINED.size() + NamedOnly.KINDS.size());
+                .anyMatch(line -> line.startsWith("  pod-evict "))
+                .hasSize(1 + Faults.available().size());
     }
 
     @Test
