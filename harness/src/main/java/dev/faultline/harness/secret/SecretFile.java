@@ -28,6 +28,9 @@ public final class SecretFile {
         }
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(BYTES_MAX), UTF_8).replaceFirst("^\uFEFF", "");
+            if (text.contains("\uFFFD") || text.contains("\0")) {
+                throw new IllegalArgumentException(file + " must be text in UTF-8");
+            }
             String line = text.lines().findFirst().orElse("");
             if (line.isBlank() || !text.substring(line.length()).isBlank() || in.read() >= 0) {
                 throw new IllegalArgumentException(file + " must have exactly one line, of less than 64 KiB");

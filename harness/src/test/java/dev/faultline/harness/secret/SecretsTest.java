@@ -3,6 +3,7 @@ package dev.faultline.harness.secret;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.FaultsRecord;
@@ -10,12 +11,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +31,17 @@ class SecretsTest {
     @BeforeAll
     static void add() {
         Secrets.addSetting("DB_PASSWORD", PASSWORD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
+    void a_file_in_another_encoding_is_not_read_as_another_password(String encoding, @TempDir Path folder)
+            throws IOException {
+        Path file = Files.write(folder.resolve("password"), "pässword".getBytes(encoding));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SecretFile.read(file))
+                .withMessageContaining("UTF-8");
     }
 
     @ParameterizedTest
