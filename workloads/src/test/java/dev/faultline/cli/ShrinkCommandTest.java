@@ -73,6 +73,24 @@ class ShrinkCommandTest {
     }
 
     @Test
+    void an_open_loop_with_stages_is_shrunk_to_a_run_that_replays(@TempDir Path own) {
+        Terminal.Ended run = in(own, "run", "--system=single-leader", "--nodes=3", "--option=reads=local", "--seed=1")
+                .with(
+                        "--faults=partition",
+                        "--open-loop",
+                        "--concurrency=6",
+                        "--rate=20:9s,40:1s,20",
+                        "--time-limit=13")
+                .run();
+        assertThat(run.code()).isEqualTo(ExitCode.INVALID);
+
+        for (String command : List.of("shrink", "replay")) {
+            Terminal.Ended ended = in(own, command, "latest").run();
+            assertThat(ended.code()).as(command + ended.out() + ended.err()).isZero();
+        }
+    }
+
+    @Test
     void what_is_left_is_a_run_as_any_other() throws IOException {
         assertThat(small.report()).exists();
         assertThat(small.story()).exists();

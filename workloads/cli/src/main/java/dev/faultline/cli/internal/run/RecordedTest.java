@@ -1,5 +1,7 @@
 package dev.faultline.cli.internal.run;
 
+import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.time.Seed;
@@ -8,6 +10,7 @@ import dev.faultline.shrink.Candidate;
 import dev.faultline.sim.SimulationSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +62,10 @@ final class RecordedTest {
         TestOptions options = by(schedule, words);
         options.nodes = left.nodes();
         options.concurrency = Integer.toString(left.clients());
+        // The operations have their own times now, and the stages of the rate may not fit into the shorter run.
+        Duration whole = Amounts.duration("--time-limit", options.timeLimit);
+        options.load.rate = Amounts.plain(Pacing.parse(options.load.rate).mean(whole));
+        options.load.openLoop = false;
         options.timeLimit = Long.toString(left.timeLimit().toSeconds());
         options.expect = null;
         options.objectives = List.of();

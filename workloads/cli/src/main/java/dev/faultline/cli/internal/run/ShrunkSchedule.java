@@ -103,7 +103,10 @@ final class ShrunkSchedule {
             throws InterruptedException {
         tries++;
         TestOptions options = RecordedTest.by(written(faults), words);
-        options.timeLimit = seconds(faults);
+        // A shorter run would cut off stages of the rate or the backup, and would make a ramp steeper.
+        if (recorded.rateShape() == null && options.backupAt == null) {
+            options.timeLimit = seconds(faults);
+        }
         Test test = options.resolve(new Seed(recorded.seed()), source::lacking);
         console.line("");
         console.line("attempt " + tries + ": " + Remains.of(faults));
