@@ -1,13 +1,19 @@
 package dev.faultline.suites;
 
+import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.junit.ChaosRun;
+import dev.faultline.harness.junit.ChaosTest;
+import dev.faultline.harness.junit.Seeds;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.BackupFigures;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.nodeimage.provision.Images;
+import dev.faultline.systems.etcd.Etcd;
+import dev.faultline.workloads.bank.Bank;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The backup drill on real servers: sound backups are VALID, and wrong ones are found. */
 @ExtendWith(Containers.class)
 class BackupIT {
-    /** No member starts unless the setup service has run again after the volumes were removed. */
+    /** No restore succeeds and no member starts unless the setup service has run again after the volumes were removed. */
     private static final String ETCD = """
         x-etcd: &etcd
           image: IMAGE
@@ -48,6 +55,7 @@ class BackupIT {
             current: true
             take: etcdctl get none && etcdctl snapshot save /opt/faultline/backup/db
             restore-files: >
+              cat /common/token &&
               etcdctl snapshot restore /opt/faultline/backup/FILE --data-dir /data/etcd --name $$ME
               --initial-advertise-peer-urls http://$$ME:2380 --initial-cluster a=http://a:2380,b=http://b:2380
         """;
@@ -113,6 +121,23 @@ class BackupIT {
         String system = example.resolve("compose.yaml") + "," + example.resolve(file);
 
         assertVerdict(run(system, "--concurrency 4 --workload " + workload), verdict, text);
+    }
+
+    @Nested
+    @Nightly
+    @ChaosTest(
+            system = Etcd.class,
+            workload = Bank.class,
+            nodes = 3,
+            rate = 50,
+            seconds = 8,
+            backupAt = "3s",
+            objectives = "restore-time<60s")
+    class InJUnit {
+        @Seeds(values = 1)
+        void a_snapshot_of_etcd_holds_whole_transfers(ChaosRun run) {
+            assertThat(run).isValid().meets("backup-lag<=0s");
+        }
     }
 
     /** A copy of the example that builds on Faultline's base image. */

@@ -1,11 +1,16 @@
 package dev.faultline.suites;
 
+import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.junit.ChaosRun;
+import dev.faultline.harness.junit.ChaosTest;
+import dev.faultline.harness.junit.Seeds;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.tls.internal.Authority;
+import dev.faultline.systems.etcd.Etcd;
+import dev.faultline.workloads.register.Register;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +139,24 @@ class CertificatesIT {
         Proof proof = proof(run, kind);
         assertThat(proof.proved()).isFalse();
         assertThat(proof.summary()).contains("completed with certificate");
+    }
+
+    @Nested
+    @Nightly
+    @ChaosTest(
+            system = Etcd.class,
+            workload = Register.class,
+            options = "tls=mutual",
+            faults = "rotate-certificates@all",
+            nodes = 3,
+            rate = 50,
+            seconds = 15)
+    class InJUnit {
+        @Seeds(values = 1)
+        void etcd_serves_through_a_rotation(ChaosRun run) {
+            assertThat(run).isValid().meets("outage<4s");
+            assertThat(proof(run, "rotate-certificates").proved()).isTrue();
+        }
     }
 
     private void assertRotationAndOutage(ChaosRun run) throws IOException {

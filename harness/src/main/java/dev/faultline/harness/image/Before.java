@@ -9,4 +9,10 @@ public interface Before {
 
     /** Returns once the node may start; called for each node on a thread of its own. */
     void await(Node node, Cluster cluster);
+
+    /**
+     * Runs the part of the preparation that needs no running node, so that a backup's files can be restored after it.
+     * {@link #await} must not repeat that part. Default: nothing.
+     */
+    default void prepareWithoutNodes(Cluster cluster) {}
 }

@@ -81,6 +81,7 @@ record CommandBackups(BackupCommands commands, ImageSystem system, Layout layout
         if (commands.restoreFiles().isEmpty()) {
             return false;
         }
+        system.prepareWithoutNodes(cluster);
         cluster.each(all(commands.to(), cluster), node -> {
             Shell.Result result = system.runBeforeStart(node, cluster, commands.timeout(), commands.restoreFiles());
             Backup.Rejected.ifFailed(describe("restore-files", node), result, commands.timeout());

@@ -357,6 +357,10 @@ final class ImageSystem
         settings.once().ifPresent(once -> once.reset(cluster));
     }
 
+    void prepareWithoutNodes(Cluster cluster) {
+        settings.before().ifPresent(before -> before.prepareWithoutNodes(cluster));
+    }
+
     Shell.Result runBeforeStart(Node node, Cluster cluster, Duration timeout, List<String> command) {
         GroupSettings group = layout.of(node.name());
         Guests.Terms terms = new Guests.Terms(group.data(), settings.processOne());

@@ -87,10 +87,26 @@ final class StartOrder implements Before, Once {
                 .computeIfAbsent(node.name(), any -> new CompletableFuture<>());
     }
 
+    @Override
+    public void prepareWithoutNodes(Cluster cluster) {
+        startIndependent(cluster);
+        for (Service service : trial.nodes()) {
+            service.needs().stream()
+                    .filter(need -> isIndependent(service(need)))
+                    .forEach(need -> satisfy(service, need, cluster));
+        }
+    }
+
+    private boolean isIndependent(Service service) {
+        return !isNode(service) && !needsNodes(service);
+    }
+
+    private void startIndependent(Cluster cluster) {
+        file.services().values().stream().filter(this::isIndependent).forEach(service -> startBeside(service, cluster));
+    }
+
     private void awaitNeeds(Node node, Cluster cluster) {
-        file.services().values().stream()
-                .filter(service -> !isNode(service) && !needsNodes(service))
-                .forEach(service -> startBeside(service, cluster));
+        startIndependent(cluster);
         Service service = places.on(node);
         service.needs().forEach(need -> satisfy(service, need, cluster));
         service.image().ready();
