@@ -9,6 +9,7 @@ import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -197,11 +198,11 @@ public final class Chaos {
      */
     public ChaosRun run() throws InterruptedException {
         String provider = system.providers().get(0);
-        ProviderSource source = Runs.source(provider);
+        ProviderSource source = system.ownProvider().orElseGet(() -> Runs.source(provider));
         test.provider(provider, source::injects, source.choosesLatency()).lacking(source::lacking);
         dev.faultline.harness.run.Test resolved = resolve();
         Runs.tellLeftOut(source, resolved);
-        return Runs.execute(resolved, Runs.provider(provider, system.image(resolved.options())), results);
+        return Runs.execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()), results);
     }
 
     /**

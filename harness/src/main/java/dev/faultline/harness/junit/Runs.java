@@ -18,6 +18,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -35,34 +36,31 @@ import org.slf4j.LoggerFactory;
 final class Runs {
     private static final Logger LOG = LoggerFactory.getLogger(Runs.class);
     private static final long SECONDS_TO_STOP = 60;
-    private static final Map<String, Provider> READY = new HashMap<>();
+    private static final Map<List<Object>, Provider> READY = new HashMap<>();
     private static volatile boolean ending;
 
     private Runs() {}
 
-    /** As {@link #provider(String, Optional)}, for plain nodes. */
+    /** The provider of that name, made ready for plain nodes. */
     static Provider provider(String name) {
-        return provider(name, Optional.empty());
+        return provider(source(name), Optional.empty(), List.of());
     }
 
     /**
-     * The provider of that name, made ready.
+     * The provider of a place, made ready.
      *
-     * @param image what the system needs on top of a plain node
      * @throws TestAbortedException when this machine lacks what it needs; {@link AssertionFailedError} when that is required
      */
-    static Provider provider(String name, Optional<String> image) {
-        return provider(source(name), image, Map.of());
-    }
-
-    /** As {@link #provider(String, Optional)}, for a suite. */
     static Provider provider(Place place, Options options) {
-        return provider(place.source(), place.system().image(options), place.hosts());
+        return provider(
+                place.source(),
+                place.system().image(options),
+                List.of(place.hosts(), place.system().ownProvider()));
     }
 
-    private static synchronized Provider provider(
-            ProviderSource source, Optional<String> image, Map<String, String> hosts) {
-        String wanted = source.name() + "/" + image.orElse("") + hosts;
+    /** @param where what tells sources of one name apart */
+    private static synchronized Provider provider(ProviderSource source, Optional<String> image, List<Object> where) {
+        List<Object> wanted = List.of(source.name(), image, where);
         Provider ready = READY.get(wanted);
         if (ready != null) {
             return ready;

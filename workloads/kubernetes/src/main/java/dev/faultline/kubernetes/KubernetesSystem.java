@@ -111,6 +111,7 @@ public final class KubernetesSystem {
             return description
                     .settings()
                     .builder(word, ApiFaults.IMAGES)
+                    .startsWithin(description.subject().startsWithin())
                     .provider(new KubernetesSource(client, choice, allowed, description.subject()))
                     .build();
         } catch (IllegalArgumentException e) {

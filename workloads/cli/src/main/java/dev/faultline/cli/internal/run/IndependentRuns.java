@@ -48,7 +48,8 @@ final class IndependentRuns {
             console.line(Telling.headline(asked, source.name()));
             Optional<String> image = asked.system().image(asked.options());
             Provider provider = providers.computeIfAbsent(
-                    List.of(source.name(), options.hosts.words(), image), any -> source.ready(image, console));
+                    List.of(source.name(), options.hosts.words(), asked.system().ownProvider(), image),
+                    any -> source.ready(image, console));
             if (Interrupted.isEnding()) {
                 return new Crashed("interrupted before the run started");
             }

@@ -31,7 +31,7 @@ final class BoundPod implements AutoCloseable {
     private final Site site;
     private final Pod pod;
     private final String container;
-    private @Nullable Tools network;
+    private volatile @Nullable Tools network;
     private volatile ClockOffset offset = new ClockOffset(0, 0);
     private @Nullable Incarnation incarnation;
     private @Nullable Undo release;
@@ -94,12 +94,12 @@ final class BoundPod implements AutoCloseable {
     }
 
     /** The shell beside the firewall rules, the proxy and the probe. */
-    synchronized Shell networkShell() {
+    Shell networkShell() {
         return offset.correct(networkTools().shell());
     }
 
     /** The port on this machine that leads to the proxy's API, which listens only inside the pod. */
-    synchronized int proxyApi() {
+    int proxyApi() {
         return networkTools().shell().forward(ProxiedNetwork.API_PORT);
     }
 

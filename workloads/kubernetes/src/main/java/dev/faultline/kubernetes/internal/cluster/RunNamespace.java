@@ -15,10 +15,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 
 /** The namespace of one run, with all that the run has opened or created. Closing it takes those back, the latest first. */
@@ -31,7 +31,7 @@ final class RunNamespace implements AutoCloseable {
     private final String run;
     private final String name;
     private final Clock clock;
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
 
     RunNamespace(KubernetesClient anywhere, ClusterChoice choice, String run, Clock clock) {
         this.anywhere = anywhere;
@@ -65,7 +65,7 @@ final class RunNamespace implements AutoCloseable {
     }
 
     /** Closes this together with the namespace. */
-    synchronized <T extends AutoCloseable> T keep(T resource) {
+    <T extends AutoCloseable> T keep(T resource) {
         opened.push(resource);
         return resource;
     }

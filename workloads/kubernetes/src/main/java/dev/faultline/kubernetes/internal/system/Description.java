@@ -125,7 +125,10 @@ public record Description(ForeignServices settings, Subject subject) {
                 }));
         Setting section = file.map(named -> inFile(named, project)).orElseGet(() -> inAnnotation(sets, project));
         Optional<Setting> service = section.get(SERVICE);
-        if (service.isPresent() && section.get("leader").isPresent()) {
+        Setting entered = section.get("groups")
+                .flatMap(groups -> section.get("entry", Setting::text).flatMap(groups::get))
+                .orElse(section);
+        if (service.isPresent() && entered.get("leader").isPresent()) {
             throw service.get().wrong("cannot be combined with leader, because the Service decides which pod answers");
         }
         ForeignServices settings = new ForeignServices(
