@@ -4,6 +4,7 @@ import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
+import dev.faultline.compose.internal.init.Draft;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.Variables;
@@ -88,6 +89,12 @@ public final class ForeignServices {
     public static Setting parse(String text, String name, Project project) {
         Setting top = YamlFile.parse(text, name, project, new Variables(project.variables()));
         return top.get(ComposeFile.SECTION).orElse(top);
+    }
+
+    /** Guesses the settings for the services of this Compose text, in which variables stay as they are written. */
+    public static String draft(String compose, Project project) {
+        Setting top = YamlFile.parse(compose, project.name(), project, text -> text);
+        return Draft.of(ComposeFile.services(top, project).values(), top, top, compose);
     }
 
     private static Setting services(List<Outline> outlines, Project project) {

@@ -7,6 +7,7 @@ import dev.faultline.compose.Section;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.internal.system.SettingsDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sets up a test of your own system.",
             "The command adds an x-faultline section to a Compose file, which you can then pass to"
-                    + " --system. If the file does not exist, it writes an example."
+                    + " --system. If the file does not exist, it writes an example. For Kubernetes manifests or a Helm chart, it"
+                    + " writes the same settings to faultline.yaml."
         },
         mixinStandardHelpOptions = true)
 public final class InitCommand implements Callable<Integer> {
@@ -36,7 +39,8 @@ public final class InitCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FILE",
             defaultValue = "compose.yaml",
-            description = "The Compose file. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The Compose file, or a manifest, a directory of manifests or a Helm chart. Default: ${DEFAULT-VALUE}.")
     Path file = Path.of("compose.yaml");
 
     @Option(
@@ -60,6 +64,9 @@ public final class InitCommand implements Callable<Integer> {
     @Nullable
     Path java;
 
+    @Option(names = "--values", split = ",", paramLabel = "FILE", description = "Files with values for the Helm chart.")
+    List<Path> values = List.of();
+
     @Mixin
     ClassPathOption classPath = new ClassPathOption();
 
@@ -76,6 +83,12 @@ public final class InitCommand implements Callable<Integer> {
             System.out.print(Section.schema());
             return ExitCode.VALID;
         }
+        if (SettingsDraft.appliesTo(file)) {
+            return kubernetes();
+        }
+        if (!values.isEmpty()) {
+            throw new IllegalArgumentException("--values: applies only to a Helm chart");
+        }
         if (check) {
             return check();
         }
@@ -87,6 +100,18 @@ public final class InitCommand implements Callable<Integer> {
             SystemUnderTest system = ComposeSystem.of(file.toString());
             next(system, StackCheck.workload(classPath, system).name());
         }
+        return ExitCode.VALID;
+    }
+
+    private int kubernetes() throws IOException {
+        if (check) {
+            throw new IllegalArgumentException("--check: applies only to a Compose file");
+        }
+        Path settings = SettingsDraft.write(file, values);
+        System.out.println("written to " + settings + ":");
+        System.out.print(Files.readString(settings));
+        System.out.println("next: check the comments in " + settings + ", then run ./faultline run --system " + file
+                + values.stream().map(each -> " --values " + each).collect(Collectors.joining()) + " --context NAME");
         return ExitCode.VALID;
     }
 

@@ -5,18 +5,25 @@ import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A StatefulSet or Deployment, as far as the settings need it. */
-record PodSet(HasMetadata object, Controller controller, ForeignServices.Outline outline) {
+/** A StatefulSet or Deployment, as far as the settings need it. The container and the labels are those of its pods. */
+record PodSet(
+        HasMetadata object,
+        Controller controller,
+        ForeignServices.Outline outline,
+        Container main,
+        Map<String, String> labels) {
     private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
     /** Empty for an object of another kind. */
@@ -74,6 +81,11 @@ record PodSet(HasMetadata object, Controller controller, ForeignServices.Outline
         return new PodSet(
                 object,
                 new Controller(kind, name, main.getName()),
-                new ForeignServices.Outline(name, main.getImage(), pods, ports));
+                new ForeignServices.Outline(name, main.getImage(), pods, ports),
+                main,
+                Optional.ofNullable(template)
+                        .map(PodTemplateSpec::getMetadata)
+                        .map(ObjectMeta::getLabels)
+                        .orElse(Map.of()));
     }
 }
