@@ -9,11 +9,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Generates the {@code x-faultline} section for a Compose file that has none yet. */
 public final class Section {
+    private static final Pattern SERVICES = Pattern.compile("(?m)^\\uFEFF?( *)(?:services|include):");
+
     private Section() {}
 
     /** The JSON schema of the section, for editors. */
@@ -44,7 +48,12 @@ public final class Section {
         String added = ComposeFile.SECTION + ":\n" + Draft.of(file.services().values(), file.top(), written, before);
         String lineBreak = before.contains("\r\n") ? "\r\n" : "\n";
         String gap = before.endsWith("\n") ? lineBreak : lineBreak + lineBreak;
-        String all = (gap + added).replaceAll("\r?\n", lineBreak);
+        String margin = SERVICES.matcher(before)
+                .results()
+                .map(match -> match.group(1))
+                .min(Comparator.naturalOrder())
+                .orElse("");
+        String all = (gap + added.indent(margin.length())).replaceAll("\r?\n", lineBreak);
         try {
             YamlFile.parse(before + all, name, text -> text).need(ComposeFile.SECTION);
         } catch (IllegalArgumentException e) {

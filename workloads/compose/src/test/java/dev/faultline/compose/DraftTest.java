@@ -43,6 +43,13 @@ class DraftTest {
     }
 
     @Test
+    void an_indented_file_gets_an_indented_section() throws IOException {
+        section("  services:\n    db: {image: redis}\n");
+
+        assertThat(folder.resolve("compose.yaml")).content().contains("\n  x-faultline:\n");
+    }
+
+    @Test
     void nodes_are_those_that_are_tested_and_not_those_that_help() throws IOException {
         String section = section("""
             services:

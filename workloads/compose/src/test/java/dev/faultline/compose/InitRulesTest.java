@@ -114,6 +114,11 @@ class InitRulesTest {
         pages that a server renders | shop-ui: {image: a/ui, expose: [80], environment: ['EUREKA_URL=http://d:81']}, d: {image: a/d} \
           | entry: shop-ui
         plain HTTP beside HTTPS | api: {image: a/api, expose: [71, 72], environment: ['ASPNETCORE_URLS=https://+:71;http://+:72']} | port: 72
+        a product's image for tests | patroni: {image: patroni-test}, etcd: {image: etcd} | entry: patroni
+        a database behind a migration | api: {image: a/api, expose: [80], depends_on: [migrate]}, migrate: {image: a/m, depends_on: [db]}, \
+          db: {image: mysql} | port: 80 calls: [db]
+        shards with replicas | p0: {image: postgres}, p0-replica: {image: postgres, depends_on: [p0]}, \
+          p1: {image: postgres}, p1-replica: {image: postgres, depends_on: [p1]} | nodes: [p1, p1-replica]
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {

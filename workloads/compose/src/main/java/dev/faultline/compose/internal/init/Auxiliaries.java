@@ -19,7 +19,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             + "|certbot|letsencrypt|cerebro|barman|pgbadger|backrest|pgweb|navigator|control-center|conduktor|kowl"
             + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|visualizer|registrator|reaper"
             + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq"
-            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload");
+            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload|terraform");
 
     /** These words also occur in the names of applications and nodes. */
     private static final Pattern LIKELY_TOOL = Pattern.compile(
@@ -105,7 +105,8 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         boolean peer = services.stream()
                 .filter(other -> other.image().equals(service.image()) && !isCalled(other, TOOL))
                 .anyMatch(other -> other.hasAddressOf(service));
-        return (stock || peer) && !service.name().contains("sentinel");
+        boolean named = products.stream().anyMatch(product -> product.word().equals(service.stem()));
+        return (stock || peer || named) && !service.name().contains("sentinel");
     }
 
     /** It has no ports and no siblings, and runs a script or a command-line client against other services. */
@@ -135,6 +136,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     /** It starts before or after a service, and its image is named after that service's image, as {@code kafka-map} is. */
     private boolean isAddOn(Clues service) {
         return !service.isBuilt()
+                && products.stream().noneMatch(product -> product.isImage(service.image()))
                 && services.stream()
                         .filter(other -> (service.waitsFor(other) || (other.waitsFor(service) && !other.isBuilt()))
                                 && !other.image().isEmpty())

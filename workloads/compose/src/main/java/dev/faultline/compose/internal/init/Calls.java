@@ -50,14 +50,22 @@ record Calls(List<Tier> all, List<Clues> services) {
     }
 
     /** A service that is reached through a balancer is not called directly. */
-    private static void linkByOrder(Tier tier, List<Tier> others) {
+    private void linkByOrder(Tier tier, List<Tier> others) {
         others.stream()
-                .filter(other -> tier.relatesTo(other, Clues::waitsFor))
+                .filter(other -> tier.relatesTo(other, Clues::waitsFor)
+                        || (tier.isApplication() && other.isStore() && tier.relatesTo(other, this::waitsThroughTool)))
                 .sorted(Comparator.comparing(other -> !other.isBalancer()))
                 .filter(other -> tier.calls.stream()
                         .noneMatch(
                                 called -> called.isBalancer() && called.reach().contains(other)))
                 .forEach(tier::call);
+    }
+
+    /** An application may wait only for a migration or a sentinel, which waits for the database. */
+    private boolean waitsThroughTool(Clues application, Clues store) {
+        return services.stream()
+                .filter(tool -> all.stream().noneMatch(tier -> tier.members.contains(tool)))
+                .anyMatch(tool -> application.waitsFor(tool) && tool.waitsFor(store));
     }
 
     /** Code also has the addresses of its callers, for example as the origins that it allows. */

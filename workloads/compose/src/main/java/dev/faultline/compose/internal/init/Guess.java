@@ -74,7 +74,7 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return tier.isApplication()
                 && !tier.isStatic()
                 && (tier.first().isBuilt()
-                        || tier.name().contains("worker")
+                        || tier.name().matches(".*(?:worker|service).*")
                         || chosen.stream().anyMatch(other -> isSameProject(other, tier)));
     }
 

@@ -57,7 +57,7 @@ record PortGuess(int number, boolean doubtful) {
         List<Integer> routed = tier.isBalancer() ? Routes.ports(service) : List.of();
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
-        return Stream.of(set, dialed, routed, both, published, listens, dialedInCode, service.ports(), variables)
+        return Stream.of(set, dialed, routed, both, dialedInCode, published, listens, service.ports(), variables)
                 .filter(ports -> !ports.isEmpty())
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))
@@ -85,18 +85,23 @@ record PortGuess(int number, boolean doubtful) {
                         .toList();
     }
 
-    /** Whether the service is set to this port, a caller dials it, or the file mentions no other port of the service. */
+    /** Whether settings name this port and no other. A published port alone counts only if it is a product's usual one. */
     boolean isStated(Clues service, Tier tier, List<Tier> all) {
         Stream<Integer> set = tier.patterns("port-from").flatMap(pattern -> service.portsAt(pattern).stream());
         Stream<Integer> dialed = all.stream()
                 .filter(caller -> caller.calls.contains(tier))
-                .flatMap(caller -> caller.first().portsOf(service).stream());
+                .map(Tier::first)
+                .flatMap(caller ->
+                        Stream.concat(caller.portsOf(service).stream(), caller.portsInCodeOf(service).stream()));
         List<Integer> listens = tier.isBalancer() ? Routes.ports(service) : service.portsAt(LISTENS);
         List<Integer> found = Stream.of(set, dialed, listens.stream())
                 .flatMap(ports -> ports)
                 .distinct()
                 .toList();
-        return (found.isEmpty() ? service.service().ports() : found).equals(List.of(number));
+        List<Integer> published = service.service().ports();
+        return found.isEmpty()
+                ? tier.isStore() && published.equals(List.of(number))
+                : found.equals(List.of(number)) && (published.isEmpty() || published.contains(number));
     }
 
     /** Prefers the port of the product behind a balancer, then its own usual port, then a common port for HTTP. */

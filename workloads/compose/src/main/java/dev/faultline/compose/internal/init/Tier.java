@@ -11,9 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Services that seem to do the same job, and so become one group. */
@@ -124,17 +122,29 @@ final class Tier {
                         .anyMatch(user -> alike.stream().allMatch(user::hasAddressOf));
     }
 
-    /** Services such as east1 and west1 are separate clusters if each refers only to those with its own name. */
+    /** Servers form separate clusters if each refers to, or is referred to by, only some of the others. */
     private static String site(Clues service, List<Clues> alike) {
-        Function<Clues, String> site = one -> ROLE.matcher(one.stem()).replaceAll("");
-        Collection<List<Clues>> sites =
-                alike.stream().collect(Collectors.groupingBy(site)).values();
-        boolean apart = sites.stream()
-                .allMatch(own -> own.stream().anyMatch(one -> own.stream().anyMatch(one::refersTo))
-                        && own.stream()
-                                .allMatch(one ->
-                                        alike.stream().filter(one::refersTo).allMatch(own::contains)));
-        return apart && sites.size() > 1 ? site.apply(service) : "";
+        boolean apart = alike.stream()
+                .map(one -> connected(one, alike).size())
+                .allMatch(size -> size > 1 && size < alike.size());
+        return apart
+                ? alike.stream()
+                        .filter(connected(service, alike)::contains)
+                        .findFirst()
+                        .orElseThrow()
+                        .name()
+                : "";
+    }
+
+    private static List<Clues> connected(Clues service, List<Clues> alike) {
+        List<Clues> found = new ArrayList<>(List.of(service));
+        for (int i = 0; i < found.size(); i++) {
+            Clues one = found.get(i);
+            found.addAll(alike.stream()
+                    .filter(other -> !found.contains(other) && (one.refersTo(other) || other.refersTo(one)))
+                    .toList());
+        }
+        return found;
     }
 
     private static boolean hasOtherDatabase(Clues one, Clues other) {
@@ -158,7 +168,8 @@ final class Tier {
         builtApart |= one.isBuilt()
                 && other.isBuilt()
                 && !one.dockerfile().equals(other.dockerfile())
-                && !Routes.forwards(one);
+                && !Routes.forwards(one)
+                && pools.isEmpty();
         boolean numbered = one.stem().equals(other.stem()) && !builtApart;
         boolean sameStart = (one.isBuilt() || one.fullImage().equals(other.fullImage()))
                 && one.source().equals(other.source())
