@@ -36,6 +36,16 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     /** Requests that are this late arrive in bursts, which is another load than the one asked for. */
     private static final long LATE_NANOS = 50_000_000;
 
+    /** Whether requests were dropped although those that were sent kept the objectives. */
+    boolean onlyDropsMissed(List<Request> list, Duration length) {
+        Requests requests = new Requests(list, answers);
+        return requests.dropped() > 0 && kept(requests.asSent(), length);
+    }
+
+    private boolean kept(Requests requests, Duration length) {
+        return missed(requests, outcomes(metrics(requests, length))).isEmpty();
+    }
+
     StepCheck withClients(int limit) {
         return new StepCheck(objectives, reads, answers, limit, slowAfter);
     }
@@ -117,7 +127,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                     "this machine was the limit: its CPUs were saturated; use a lower --cpus or stop other work");
         }
         Requests sent = requests.asSent();
-        boolean sentPassed = missed(sent, outcomes(metrics(sent, length))).isEmpty();
+        boolean sentPassed = kept(sent, length);
         long late = requests.lateness();
         boolean delayed = sentPassed && requests.dropped() == 0 && late > requests.latency(0.99) / 10;
         if (delayed || late > LATE_NANOS) {

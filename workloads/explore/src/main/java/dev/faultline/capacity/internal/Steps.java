@@ -29,6 +29,9 @@ final class Steps {
     private double unloadedMillis = Double.POSITIVE_INFINITY;
     private long sent;
 
+    /** Whether more clients might have let the latest step pass. */
+    private boolean lackedClients;
+
     Steps(Session session, Settings settings, StepCheck check, Duration recoveryTime) {
         this.session = session;
         this.clock = session.clock();
@@ -63,7 +66,7 @@ final class Steps {
             if (step == null) {
                 return search.abandoned(STOPPED);
             }
-            if (step.result() == Step.Result.INCONCLUSIVE && step.dropped() > 0 && check.clients() < clientsMax) {
+            if (!step.passed() && lackedClients && check.clients() < clientsMax) {
                 addClients(); // The search then asks for the same rate again.
             } else {
                 search.add(step);
@@ -91,9 +94,12 @@ final class Steps {
         CpuCounters before = meter.read();
         long began = clock.nanos();
         StepLoad load = offer(rate, settings.step());
-        return session.stopped().getAsBoolean()
-                ? Optional.empty()
-                : Optional.of(measure(load, rate, settings.step(), meter.read().since(before, clock.nanos() - began)));
+        if (session.stopped().getAsBoolean()) {
+            return Optional.empty();
+        }
+        CpuUse cpu = meter.read().since(before, clock.nanos() - began);
+        lackedClients = check.onlyDropsMissed(load.requests(), settings.step());
+        return Optional.of(measure(load, rate, settings.step(), cpu));
     }
 
     /**

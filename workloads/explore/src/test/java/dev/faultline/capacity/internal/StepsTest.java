@@ -143,6 +143,22 @@ class StepsTest {
     }
 
     @Test
+    void a_server_that_answers_in_batches_under_load_is_not_blamed_for_the_first_limit() throws InterruptedException {
+        clients = 400;
+        long[] previous = {0};
+
+        Capacity capacity = search(
+                now -> {
+                    boolean fast = now - previous[0] > SECOND / 100;
+                    previous[0] = now;
+                    return fast ? MILLI : 950 * MILLI;
+                },
+                "p99<1s");
+
+        assertThat(capacity.passedRate()).as(capacity.reason()).isEqualTo(160);
+    }
+
+    @Test
     void a_workload_that_pauses_does_not_pass_rates_that_it_never_sent() throws InterruptedException {
         operations = operations.delay(Duration.ofMillis(25));
 
