@@ -119,6 +119,14 @@ class InitRulesTest {
           db: {image: mysql} | port: 80 calls: [db]
         shards with replicas | p0: {image: postgres}, p0-replica: {image: postgres, depends_on: [p0]}, \
           p1: {image: postgres}, p1-replica: {image: postgres, depends_on: [p1]} | nodes: [p1, p1-replica]
+        a service that waits for its gateway | gateway: {image: a/gw, expose: [80]}, api: {image: a/api, expose: [81], depends_on: [gateway]} \
+          | entry: gateway
+        a registry with everyone's settings | api: {image: a/api, expose: [80], depends_on: [config, db]}, db: {image: mysql}, \
+          config: {image: a/c, expose: [81], environment: [DB_HOST=db]} | port: 81 # Guess: it needs no other group.
+        a front end in Python | frontend: {build: web, ports: [8000], depends_on: [api]}, api: {image: a/api, expose: [81]} | entry: frontend
+        a service with its database's name | mongoService: {image: a/mongo-service, expose: [80], depends_on: [db]}, db: {image: mongo} \
+          | entry: mongoService
+        an image that ignores a variable | z: {image: wurstmeister/zookeeper, environment: [ZOO_PORT=2182]} | port: 2181
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {

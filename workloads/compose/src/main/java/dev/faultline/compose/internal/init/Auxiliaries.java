@@ -19,7 +19,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             + "|certbot|letsencrypt|cerebro|barman|pgbadger|backrest|pgweb|navigator|control-center|conduktor|kowl"
             + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|visualizer|registrator|reaper"
             + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq"
-            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload|terraform");
+            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload|terraform|adapter");
 
     /** These words also occur in the names of applications and nodes. */
     private static final Pattern LIKELY_TOOL = Pattern.compile(
@@ -61,7 +61,9 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** A front end runs in the browser, so it neither needs the other services nor shows their outages. */
     static boolean isFrontEnd(Clues service) {
-        return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find() && !service.says(SERVER_SIDE);
+        return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find()
+                && !service.says(SERVER_SIDE)
+                && (!Product.isRuntime(service.image()) || service.image().matches("node|bun|deno"));
     }
 
     /** Whether it seems to set up running nodes and exit, and no service waits for it. */
@@ -144,7 +146,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                                 other -> service.image()
                                         .matches(
                                                 Pattern.quote(other.image())
-                                                        + "[-_]?(?!slave|replica|standby|router|proxy|server|node|master|primary|keeper)[a-z][a-z_]+"));
+                                                        + "[-_]?(?!service|api|slave|replica|standby|router|proxy|server|node|master|primary|keeper)[a-z][a-z_]+"));
     }
 
     private boolean isCalled(Clues service, Pattern words) {

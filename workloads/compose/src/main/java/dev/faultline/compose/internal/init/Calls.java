@@ -24,16 +24,18 @@ record Calls(List<Tier> all, List<Clues> services) {
         balancers.stream()
                 .filter(balancer -> balancer.calls.isEmpty())
                 .forEach(balancer -> linkByOrder(balancer, outer));
-        applications.forEach(application -> linkByAddress(application, outer));
+        List<Tier> callers =
+                applications.stream().filter(tier -> !tier.isRegistry()).toList();
+        callers.forEach(application -> linkByAddress(application, outer));
         applications.forEach(application -> linkByOrder(application, outer));
-        applications.forEach(application -> linkByCode(application, outer));
+        callers.forEach(application -> linkByCode(application, outer));
         balancers.forEach(this::completeBalancer);
         applications.stream().filter(Tier::isGateway).forEach(this::completeGateway);
         List<Tier> unused = uncalled(all).stream()
                 .filter(tier -> tier.reach().stream().noneMatch(one -> one.isApplication() && !one.mayBeStore()))
                 .filter(tier -> tier.reach().stream().anyMatch(Tier::mayBeStore))
                 .toList();
-        applications.forEach(application -> completeApplication(application, unused));
+        callers.forEach(application -> completeApplication(application, unused));
     }
 
     static List<Tier> uncalled(List<Tier> tiers) {
@@ -104,6 +106,7 @@ record Calls(List<Tier> all, List<Clues> services) {
                         && !other.reach().contains(gateway))
                 .filter(other ->
                         other.first().isBuilt() || Product.isOwnProgram(other.first()) || !other.calls.isEmpty())
+                .filter(other -> !other.name().matches("(?i).*(?:client|frontend)"))
                 .filter(other -> !other.name().matches("(?i).*(?:worker|consumer).*")
                         || !other.first().service().ports().isEmpty())
                 .forEach(gateway::assumeCall);

@@ -147,7 +147,7 @@ record Product(String word, Map<String, String> settings) {
         String name = service.name().toLowerCase(Locale.ROOT);
         String image = service.image();
         boolean application = isOwnProgram(service);
-        Optional<Product> byImage = named(image, products);
+        Optional<Product> byImage = named(image, products).filter(product -> !image.endsWith("-service"));
         Optional<Product> official = byImage.filter(product -> product.position(image.replaceFirst("^cp-", "")) == 0);
         Optional<Product> byName = named(name, products)
                 .filter(product -> product.isBalancer()
@@ -181,6 +181,7 @@ record Product(String word, Map<String, String> settings) {
 
     static boolean isOwnProgram(Clues service) {
         return isNamedLikeApplication(service)
+                || service.image().endsWith("-service")
                 || APPLICATION.matcher(service.image()).find()
                 || isRuntime(service.image());
     }

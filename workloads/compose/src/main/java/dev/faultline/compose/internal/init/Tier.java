@@ -242,6 +242,19 @@ final class Tier {
         return isApplication() && isGateway(first());
     }
 
+    /** Whether it is a service registry or a configuration server, whose files have the addresses of all others. */
+    boolean isRegistry() {
+        return isApplication() && name().matches("(?i).*(?:eureka|discovery|config).*");
+    }
+
+    /** A gateway calls the services behind it, even if they wait for it. Only what stands in front calls it. */
+    private boolean mayCall(Tier other) {
+        return !other.isGateway()
+                || !isApplication()
+                || isStatic()
+                || name().matches("(?i).*(?:proxy|web|front|ui|bff|client).*");
+    }
+
     private static boolean isGateway(Clues service) {
         return GATEWAY.matcher(service.name()).matches()
                 || GATEWAY.matcher(service.image()).matches();
@@ -311,9 +324,9 @@ final class Tier {
         return new LinkedHashSet<>(found);
     }
 
-    /** Adds a call, unless it would close a cycle. */
+    /** Adds a call, unless it would close a cycle or go the wrong way. */
     void call(Tier other) {
-        if (!other.reach().contains(this)) {
+        if (mayCall(other) && !other.reach().contains(this)) {
             calls.add(other);
         }
     }
