@@ -143,7 +143,8 @@ final class ProxiedNode {
     /** Toxiproxy cannot change a proxy that is connecting, and connecting to an address that is gone takes minutes to fail. */
     private void whileUnreachable(Collection<String> addresses, Runnable action) {
         String each = "for address in " + String.join(" ", addresses) + "; do %s || exit; done";
-        run(each.replace("%s", "ip route replace unreachable $address"));
+        // The number marks the route as Faultline's, so that the node can remove it if the harness dies now.
+        run(each.replace("%s", "ip route replace unreachable $address proto 147"));
         try {
             run(each.replace("%s", "ss -K -tnH state syn-sent dst $address"));
             action.run();

@@ -41,6 +41,15 @@ record ServiceAddress(String name, String address, Set<String> nodes, boolean le
         return found;
     }
 
+    /** The names of the Services, also headless ones, that lead to these pods over IPv6. The rules cover only IPv4. */
+    static List<String> withIpv6(List<Service> services, List<Pod> pods) {
+        return services.stream()
+                .filter(service -> service.getSpec().getIpFamilies().contains("IPv6"))
+                .filter(service -> pods.stream().anyMatch(pod -> selects(service, pod)))
+                .map(service -> service.getMetadata().getName())
+                .toList();
+    }
+
     static boolean selects(Service service, Pod pod) {
         Map<String, String> selector = service.getSpec().getSelector();
         return !selector.isEmpty() && pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet());

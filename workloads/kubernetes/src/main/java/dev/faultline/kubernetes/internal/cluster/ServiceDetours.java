@@ -37,6 +37,7 @@ final class ServiceDetours implements Detours {
     private final Site site;
     private final List<PodNode> nodes;
     private final List<ServiceAddress> services;
+    private final List<String> overIpv6;
     private final Set<Link> cut = new HashSet<>();
     private final Set<String> masqueraded = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> equippedAt = new ConcurrentHashMap<>();
@@ -47,8 +48,17 @@ final class ServiceDetours implements Detours {
         this.nodes = nodes;
         Map<String, String> nodeByPod =
                 nodes.stream().collect(Collectors.toMap(node -> node.pod().name(), ServiceDetours::name));
-        this.services = ServiceAddress.of(
-                site.client().services().list().getItems(), site.pods().all(), nodeByPod);
+        List<Service> all = site.client().services().list().getItems();
+        this.services = ServiceAddress.of(all, site.pods().all(), nodeByPod);
+        this.overIpv6 =
+                ServiceAddress.withIpv6(
+                                all,
+                                nodes.stream()
+                                        .flatMap(node -> node.pod().now().stream())
+                                        .toList())
+                        .stream()
+                        .map(name -> "the Service " + name + " leads to the pods over IPv6, which no rule covers")
+                        .toList();
         this.relayService = services.isEmpty() ? "" : exposeRelay();
     }
 
@@ -174,6 +184,9 @@ final class ServiceDetours implements Detours {
 
     @Override
     public synchronized Optional<Finding> examine(Set<Link> links, long sinceNanos) {
+        if (!overIpv6.isEmpty()) {
+            return Optional.of(new Finding(false, overIpv6.get(0)));
+        }
         List<PodNode> ends = nodes.stream()
                 .filter(node -> links.stream()
                         .anyMatch(link ->
@@ -216,7 +229,7 @@ final class ServiceDetours implements Detours {
 
     @Override
     public List<String> bypasses(Set<Link> links) {
-        return uses(nodes, (node, service) -> service.carries(node, links));
+        return !overIpv6.isEmpty() ? overIpv6 : uses(nodes, (node, service) -> service.carries(node, links));
     }
 
     /** For the pairs of node and Service that matter, those where the node has sent packets to the Service. */

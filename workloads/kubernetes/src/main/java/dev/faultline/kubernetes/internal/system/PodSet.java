@@ -1,6 +1,7 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -70,6 +71,9 @@ record PodSet(
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("--system: " + object.getKind() + " " + name
                         + " has no container " + chosen.orElse("with a name and an image")));
+        main.getEnv().stream()
+                .filter(variable -> variable.getName() != null && variable.getValue() != null)
+                .forEach(variable -> Secrets.addSetting(variable.getName(), variable.getValue()));
         List<String> pods = IntStream.range(first, first + Objects.requireNonNullElse(replicas, 1))
                 .mapToObj(number -> name + "-" + number)
                 .toList();

@@ -36,6 +36,7 @@ remove_rules() {
             "$(sed -n 's/^-N FAULTLINE_/-F FAULTLINE_/p' <<< "$rules")" \
             "$(sed -n 's/^-N FAULTLINE_/-X FAULTLINE_/p' <<< "$rules")" | iptables-restore --noflush -w 5
     done
+    ip route flush proto 147
     echo "removed the firewall rules"
 }
 

@@ -2,6 +2,10 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Injection;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,28 @@ class ClockOffsetTest {
             assertThat(Math.abs(offset.aheadNanos() - ahead)).isLessThanOrEqualTo(offset.uncertaintyNanos());
             assertThat(offset.uncertaintyNanos()).isLessThanOrEqualTo(40_000_000);
         }
+    }
+
+    @Test
+    void aProofClaimsLessTimeByTheUncertaintyAndNothingIfThatIsTooLarge() {
+        Injection proved = new Injection() {
+            @Override
+            public void observe() {}
+
+            @Override
+            public void heal() {}
+
+            @Override
+            public Evidence evidence() {
+                return new Evidence(true, 0, 1_000_000_000, "datagrams", "none crossed", Map.of());
+            }
+        };
+
+        assertThat(new ClockMargin(proved, Duration.ofMillis(25)).evidence())
+                .extracting(Evidence::proved, Evidence::fromNanos, Evidence::toNanos)
+                .containsExactly(true, 25_000_000L, 975_000_000L);
+        assertThat(new ClockMargin(proved, Duration.ofMillis(26)).evidence().proved())
+                .isFalse();
     }
 
     @Test

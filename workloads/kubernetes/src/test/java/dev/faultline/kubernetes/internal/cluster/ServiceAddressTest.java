@@ -73,6 +73,19 @@ class ServiceAddressTest {
         assertThat(service.isCutOff("n1", true, Links.all(NODES))).isFalse();
     }
 
+    @Test
+    void aHeadlessServiceWithIpv6AddressesIsNoticed() {
+        Service dual = service("peers", "None", "db")
+                .edit()
+                .editSpec()
+                .withIpFamilies("IPv4", "IPv6")
+                .endSpec()
+                .build();
+
+        assertThat(ServiceAddress.withIpv6(List.of(dual, service("db", "10.96.0.9", "db")), List.of(pod("db-0", "db"))))
+                .containsExactly("peers");
+    }
+
     private static Pod pod(String name, String app) {
         return new PodBuilder()
                 .withNewMetadata()
