@@ -98,6 +98,22 @@ class DifferingReplicasTest {
                 .hasSize(type.equals("fail") ? 1 : 0);
     }
 
+    @Test
+    void a_laxer_comparison_is_not_suggested_if_no_node_answered() throws IOException {
+        run("--system single-leader --workload set -o final-reads=agree");
+        Path history = results.resolve("latest/history.edn");
+        Files.write(
+                history,
+                Files.readAllLines(history).stream()
+                        .map(line -> line.contains(":f :read") ? line.replace(":type :ok", ":type :info") : line)
+                        .toList());
+
+        assertThat(verdictLine(Terminal.run("analyze", results.resolve("latest").toString())))
+                .startsWith("UNKNOWN")
+                .contains("answered no final read")
+                .doesNotContain("final-reads=any");
+    }
+
     /** A serializable read may be stale, so only the comparison finds that one node has lost lists of long ago. */
     @Test
     void a_list_that_one_node_lacks_is_not_valid_where_reads_are_linearizable() throws IOException {

@@ -27,7 +27,7 @@ public final class NamedVerdict {
                         QUOTING.contains(found.checker()) && !found.verdict().equals("valid"))
                 .map(Found::sentence)
                 .toList();
-        UnaryOperator<String> named = text -> quotes.stream().anyMatch(text::contains) ? text : names.in(text);
+        UnaryOperator<String> named = text -> outside(quotes, text, names);
         return new VerdictRecord(
                 verdict.verdict(),
                 named.apply(verdict.sentence()),
@@ -48,6 +48,19 @@ public final class NamedVerdict {
                         .toList(),
                 verdict.operations(),
                 verdict.checkMillis());
+    }
+
+    /** A verdict joins the sentences of several checkers, of which only the quoting ones must stay as they are. */
+    private static String outside(List<String> quotes, String text, ServiceNames names) {
+        for (String quote : quotes) {
+            int at = text.indexOf(quote);
+            if (at >= 0 && !quote.isEmpty()) {
+                return outside(quotes, text.substring(0, at), names)
+                        + quote
+                        + outside(quotes, text.substring(at + quote.length()), names);
+            }
+        }
+        return names.in(text);
     }
 
     /** Checkers print keys and values without quotes. */

@@ -251,7 +251,8 @@ public record FaultWords(
                     .map(share -> String.join("+", Faults.names(share.kinds())))
                     .collect(Collectors.joining(", "));
             throw new IllegalArgumentException("--time-limit: injecting each of " + names + " once takes "
-                    + needed.toSeconds() + " s, not " + Amounts.plain(timeLimit.toMillis() / 1000.0));
+                    + needed.toSeconds() + " s, not " + Amounts.plain(timeLimit.toMillis() / 1000.0)
+ + "; raise it, or shorten --fault-hold or --fault-interval");
         }
     }
 

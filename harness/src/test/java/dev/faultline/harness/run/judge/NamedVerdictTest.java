@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,5 +53,17 @@ class NamedVerdictTest {
                         named.story().get(0),
                         named.findings().get(0).sentence()))
                 .containsOnly(expected);
+    }
+
+    @Test
+    void the_causes_around_a_quoted_error_get_service_names(@TempDir Path folder) throws IOException {
+        String quote = "no read succeeded (first error of read: no table n1)";
+        List<Found> findings = List.of(new Found("stats", "unknown", quote, Map.of()));
+        VerdictRecord verdict = new VerdictRecord(
+                "unknown", "n1 exited; " + quote + "; n1 is silent", List.of(), findings, List.of(), Map.of(), 0);
+        History history = History.recover(Files.createFile(folder.resolve("history.edn"))).history();
+
+        assertThat(NamedVerdict.of(verdict, NAMES, history).sentence())
+                .isEqualTo("a$1 exited; " + quote + "; a$1 is silent");
     }
 }

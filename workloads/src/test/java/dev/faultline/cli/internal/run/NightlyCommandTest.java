@@ -38,7 +38,7 @@ class NightlyCommandTest {
         --system etcd                                ! 2: --expect is missing
         --system ectd --expect valid                 ! 2: --system: no system "ectd". Did you mean etcd?
         --system etcd --expect fine                  ! 2: --expect: no verdict "fine".
-        --faults kill --time-limit 5 --expect valid  ! 2: --time-limit: injecting each of kill once takes 8 s, not 5
+        --faults kill --time-limit 5 --expect valid  ! 2: --time-limit: injecting each of kill once takes 8 s, not 5; raise it, or shorten --fault-hold or --fault-interval
         A=1 --system etcd --expect valid             ! 2: variables are allowed only if --system is a Compose file
         --system etcd --speed 4 --expect valid       ! 2: Unknown options: '--speed', '4'
         """)
