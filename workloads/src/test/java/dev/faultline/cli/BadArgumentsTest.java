@@ -106,6 +106,10 @@ class BadArgumentsTest {
                     run --search wild                      | --search: no search method "wild". (guided, random)
                     run --search guided --repeat-until 3   | --repeat-until: measures the failure rate of one test, but --search guided varies the test; remove one of them
                     run --seed lucky                       | --seed
+                    run --dry-run --objective goodput-recovery<5s | --objective: goodput-recovery needs --open-loop
+                    run --dry-run --objective restore-time<5s | --objective: restore-time needs --backup-at
+                    run --dry-run --objective backup-rpo<5s | --objective: backup-rpo needs --backup-at
+                    run --dry-run --objective backup-lag<5s | --objective: backup-lag needs --backup-at
                     run --objective recvery<10s            | --objective: no metric "recvery" (recovery, rto, after-heal,
                     run --objective p99<1s,rto             | --objective: "rto" is not an objective (such as recovery<10s; comparisons: < <= > >=)
                     run --objective recovery=10s           | --objective: no comparison "=" in "recovery=10s" (< <= > >=)

@@ -356,6 +356,7 @@ public final class TestBuilder {
     private Test resolved(Chosen chosen, Duration time, Seed seed, String command) {
         int clients = Allowed.clients(chosenConcurrency(), Test.entryNodes(system, nodes), workload);
         Workload<?> load = schedule == null ? workload : asked(schedule, clients);
+        Allowed.drills(Allowed.objectives(objectives), pacing.openLoop(), backupAt != null);
         if (backupAt != null) {
             BackupOption.validate(backupAt, time, chosenProvider(), system, load, chosen.plan());
         }

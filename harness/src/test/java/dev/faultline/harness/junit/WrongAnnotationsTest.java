@@ -144,7 +144,9 @@ class WrongAnnotationsTest {
                 told(UnknownVerdict.class, "--expect: no verdict \"invlaid\". Did you mean invalid?"),
                 told(UnknownTarget.class, "--targets: no target \"leadr\". Did you mean leader?"),
                 told(NoDuration.class, "--fault-interval: \"soon\" is not a duration"),
-                told(NoTime.class, "--time-limit: injecting each of partition once takes 13 s, not 5; raise it, or shorten --fault-hold or --fault-interval"),
+                told(
+                        NoTime.class,
+                        "--time-limit: injecting each of partition once takes 13 s, not 5; raise it, or shorten --fault-hold or --fault-interval"),
                 told(NoSchedule.class, "--schedule: "),
                 told(
                         NoChoiceOfLatency.class,

@@ -4,6 +4,7 @@ import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.internal.Durations;
+import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Options;
@@ -18,6 +19,7 @@ import java.util.Map;
 /** What the single words about a test may be. Any other throws an {@link IllegalArgumentException}: one line that names the option and what is allowed. */
 public final class Allowed {
     private static final List<String> VERDICTS = List.of("valid", "invalid", "unknown");
+    private static final List<Figure> OF_BACKUP = List.of(Figure.BACKUP_RPO, Figure.BACKUP_LAG, Figure.RESTORE_TIME);
     private static final Duration TIME_MAX = Duration.ofHours(1000);
     private static final Duration LATENCY_MAX = Duration.ofSeconds(1);
 
@@ -112,6 +114,24 @@ public final class Allowed {
             return bounds.stream().map(Objective::parse).distinct().toList();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--objective: " + e.getMessage(), e);
+        }
+    }
+
+    /** An objective of a drill that the run does not include could only make the whole run UNKNOWN. */
+    public static void drills(List<Objective> objectives, boolean openLoop, boolean backup) {
+        if (!openLoop) {
+            needing("--open-loop", List.of(Figure.GOODPUT_RECOVERY), objectives);
+        }
+        if (!backup) {
+            needing("--backup-at", OF_BACKUP, objectives);
+        }
+    }
+
+    private static void needing(String option, List<Figure> figures, List<Objective> objectives) {
+        for (Figure figure : figures) {
+            if (objectives.stream().anyMatch(objective -> objective.toString().matches(figure.word() + "\\s*[<>].*"))) {
+                throw new IllegalArgumentException("--objective: " + figure.word() + " needs " + option);
+            }
         }
     }
 }

@@ -252,7 +252,7 @@ public record FaultWords(
                     .collect(Collectors.joining(", "));
             throw new IllegalArgumentException("--time-limit: injecting each of " + names + " once takes "
                     + needed.toSeconds() + " s, not " + Amounts.plain(timeLimit.toMillis() / 1000.0)
- + "; raise it, or shorten --fault-hold or --fault-interval");
+                    + "; raise it, or shorten --fault-hold or --fault-interval");
         }
     }
 

@@ -61,7 +61,8 @@ class NamedVerdictTest {
         List<Found> findings = List.of(new Found("stats", "unknown", quote, Map.of()));
         VerdictRecord verdict = new VerdictRecord(
                 "unknown", "n1 exited; " + quote + "; n1 is silent", List.of(), findings, List.of(), Map.of(), 0);
-        History history = History.recover(Files.createFile(folder.resolve("history.edn"))).history();
+        History history =
+                History.recover(Files.createFile(folder.resolve("history.edn"))).history();
 
         assertThat(NamedVerdict.of(verdict, NAMES, history).sentence())
                 .isEqualTo("a$1 exited; " + quote + "; a$1 is silent");
