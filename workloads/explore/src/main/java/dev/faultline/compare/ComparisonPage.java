@@ -65,7 +65,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                         .forEach((verdict, count) -> sign(html.open("div", "class", "strong"), verdict)
                                 .text(system.howOften(count))
                                 .close()));
-        for (Measure measure : Measure.values()) {
+        for (Measure measure : Measure.rowsFor(systems)) {
             row(html, measure.title, system -> figure(html, measure.of(system.runs())));
         }
         html.close().close();
@@ -139,9 +139,9 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                 : PlainPage.link(html, sentence, folder.relativize(run.report()).toString());
     }
 
-    private static void terms(Html html) {
+    private void terms(Html html) {
         html.open("section").leaf("h2", "What the metrics mean");
-        for (Measure measure : Measure.values()) {
+        for (Measure measure : Measure.rowsFor(systems)) {
             html.open("p", "class", "q small")
                     .leaf("b", measure.title)
                     .text(": " + measure.meaning)

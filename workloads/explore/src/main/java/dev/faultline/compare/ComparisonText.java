@@ -17,7 +17,7 @@ final class ComparisonText {
         rows.add(row("", systems, ComparedSystem::name));
         rows.add(row("cluster", systems, ComparedSystem::cluster));
         rows.add(row("verdict", systems, ComparedSystem::verdictsInWords));
-        for (Measure measure : Measure.values()) {
+        for (Measure measure : Measure.rowsFor(systems)) {
             rows.add(row(
                     measure.title, systems, system -> measure.of(system.runs()).figure()));
             for (int below : List.of(0, 1)) {

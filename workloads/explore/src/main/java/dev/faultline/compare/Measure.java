@@ -51,7 +51,11 @@ enum Measure {
             "The latency of successful operations that started while a fault was active, in the worst run."),
     P99_OUTSIDE(
             "p99 without faults, successes",
-            "The latency of successful operations while no fault was active, in the worst run.");
+            "The latency of successful operations while no fault was active, in the worst run."),
+    IN_DOUBT(
+            "longest time in doubt",
+            "The longest time for which a participant had prepared a transaction without learning the decision, in"
+                    + " the worst run. It is a lower bound.");
 
     private static final Cell NOT_MEASURED = new Cell("not measured", "");
     private static final Cell NO_CASE = new Cell(Figures.DASH, "");
@@ -72,6 +76,15 @@ enum Measure {
         this.meaning = meaning;
     }
 
+    /** The rows of a comparison. Only systems with distributed transactions report a time in doubt. */
+    static List<Measure> rowsFor(List<ComparedSystem> systems) {
+        return Stream.of(values())
+                .filter(measure -> measure != IN_DOUBT
+                        || systems.stream()
+                                .anyMatch(system -> !measure.of(system.runs()).equals(NOT_MEASURED)))
+                .toList();
+    }
+
     Cell of(List<ComparedRun> all) {
         List<ComparedRun> runs = all.stream().filter(ComparedRun::counts).toList();
         if (runs.isEmpty()) {
@@ -79,7 +92,7 @@ enum Measure {
         }
         List<FaultFigures> faults =
                 runs.stream().flatMap(run -> run.metrics().recovery().stream()).toList();
-        if (faults.isEmpty() && this != LOST && this != P99_OUTSIDE) {
+        if (faults.isEmpty() && this != LOST && this != P99_OUTSIDE && this != IN_DOUBT) {
             return NO_CASE;
         }
         return switch (this) {
@@ -91,6 +104,10 @@ enum Measure {
             case P99_ALL -> latency(ascending(runs, RunFigures::p99AllInsideFaults), runs.size());
             case P99_INSIDE -> latency(ascending(runs, RunFigures::p99InsideFaults), runs.size());
             case P99_OUTSIDE -> latency(ascending(runs, RunFigures::p99OutsideFaults), runs.size());
+            case IN_DOUBT -> {
+                List<Sample> times = ascending(runs, RunFigures::timeInDoubt);
+                yield times.isEmpty() ? NOT_MEASURED : latency(times, runs.size());
+            }
         };
     }
 

@@ -31,24 +31,16 @@ import org.junit.jupiter.api.parallel.Isolated;
 class TrialCommandIT {
     /** The first seed that finds each of these bugs. Seed 1 finds the others. */
     private static final Map<String, Integer> KNOWN_SEEDS = Map.of(
-            "membership-changed-by-two",
-            13,
-            "corruption-accepted",
-            10,
-            "tombstone-dropped-early",
-            4,
-            "left-member-resurrected",
-            3,
-            "decision-not-durable",
-            2,
-            "read-locks-not-held",
-            2,
-            "move-ignores-prepared",
-            2,
-            "compensation-lost",
-            2,
-            "compensation-applied-twice",
-            2);
+            "membership-changed-by-two", 13,
+            "corruption-accepted", 10,
+            "tombstone-dropped-early", 4,
+            "left-member-resurrected", 3,
+            "decision-not-durable", 2,
+            "read-locks-not-held", 2,
+            "move-ignores-prepared", 2,
+            "compensation-lost", 2,
+            "compensation-applied-twice", 2,
+            "compensation-overtakes-action", 3);
 
     /** It always gets the whole search, which the report must name. */
     private static final String SEARCHED = "ack-before-quorum";

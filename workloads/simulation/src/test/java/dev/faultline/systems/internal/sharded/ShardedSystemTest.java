@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.junit.ChaosRun;
+import dev.faultline.workloads.atomic.AtomicCommit;
 import dev.faultline.workloads.bank.Bank;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,45 @@ class ShardedSystemTest {
                 .faults("partition", "kill")
                 .faultInterval(Duration.ofSeconds(1))
                 .faultHold(Duration.ofSeconds(4))
+                .run();
+    }
+
+    @Test
+    void a_crash_of_the_coordinator_blocks_two_phase_commit_but_not_three_phase_commit() throws Exception {
+        String crash = "\"kind\": \"kill\", \"targets\": [\"n1\"]";
+        assertThat(longestInDoubt(during(crash, "two-phase"))).isGreaterThan(Duration.ofSeconds(3));
+        assertThat(longestInDoubt(during(crash, "three-phase")))
+                .isBetween(Duration.ofMillis(250), Duration.ofSeconds(2));
+    }
+
+    private static Duration longestInDoubt(ChaosRun run) {
+        assertThat(run).isValid();
+        return Duration.ofNanos(
+                Objects.requireNonNull(run.metrics().shards()).inDoubt().longest());
+    }
+
+    @Test
+    void a_partition_breaks_three_phase_commit_but_not_two_phase_commit() throws Exception {
+        String partition = """
+                "kind": "partition", "shape": "one", "targets": ["n2"], "sides": [["n2"], ["n1", "n3"]]""";
+        assertThat(during(partition, "two-phase")).isValid();
+        assertThat(during(partition, "three-phase")).isInvalid().because("half committed");
+    }
+
+    /** Many transactions are in flight when the fault begins. */
+    private ChaosRun during(String fault, String commit) throws Exception {
+        Path schedule = Files.writeString(
+                results.resolve("schedule.json"),
+                "{\"version\": 1, \"faults\": [{\"atMillis\": 500, \"holdMillis\": 4000, " + fault + "}]}");
+        return test(new AtomicCommit(), 5)
+                .option("commit", commit)
+                .option("coordinator", "single")
+                .option("participants", "single")
+                .option("timeout-millis", "400")
+                .latency(Duration.ofMillis(20))
+                .concurrency("30")
+                .rate(150)
+                .schedule(schedule)
                 .run();
     }
 
