@@ -58,6 +58,12 @@ public final class Index implements Workload<Transactions> {
         return system instanceof Transactions.Offered offered && offered.offersIndex();
     }
 
+    /** A comparison needs both reads to see the same state. */
+    @Override
+    public boolean isGuaranteedBy(SystemUnderTest system, Options options) {
+        return Transactions.areSerializable(system, options) && Workload.super.isGuaranteedBy(system, options);
+    }
+
     @Override
     public Transactions open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
         return ((Transactions.Offered) system).transactions(node, options, timeout);

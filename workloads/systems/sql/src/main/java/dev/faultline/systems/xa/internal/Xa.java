@@ -1,6 +1,8 @@
 package dev.faultline.systems.xa.internal;
 
+import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.client.AtomicCommits;
+import dev.faultline.harness.client.ReadGuarantee;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
@@ -9,6 +11,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.store.ShardMap;
+import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.Pausable;
@@ -31,7 +34,14 @@ import java.util.Set;
 
 /** The first node runs the transaction manager Narayana, and each of the other two a PostgreSQL server. */
 public final class Xa
-        implements SystemUnderTest, Killable, Pausable, Sharded, AtomicCommits.Offered, Transactions.Offered {
+        implements SystemUnderTest,
+                Killable,
+                Pausable,
+                HasLogPatterns,
+                Sharded,
+                ReadGuarantee.Stated,
+                AtomicCommits.Offered,
+                Transactions.Offered {
     /** The manager listens on PostgreSQL's port, so that all nodes have the same one. */
     private static final int PORT = 5432;
 
@@ -116,7 +126,7 @@ public final class Xa
             postgres.start(node, cluster, Options.resolve(postgres.options(), Map.of()), fresh);
             return;
         }
-        if (options.get(KEEPS.name()).equals("lost")) {
+        if (losesLog(options)) {
             node.shell().exec("rm", "-rf", TRANSACTION_LOG).orThrow();
         }
         List<String> command = new ArrayList<>(List.of(
@@ -172,6 +182,12 @@ public final class Xa
         return List.of(LOG);
     }
 
+    /** The manager quotes the errors with which a server ends or refuses a session while it dies or starts. */
+    @Override
+    public LogPatterns logPatterns(LogPatterns common) {
+        return common.ignore("FATAL: (?:the database system is |terminating connection )");
+    }
+
     @Override
     public Status shardStatus(Node node) throws SQLException {
         if (isManager(node)) {
@@ -201,6 +217,15 @@ public final class Xa
     @Override
     public long position(long key, Options options) {
         return XaClient.database(key);
+    }
+
+    @Override
+    public ReadGuarantee readGuarantee(Options options) {
+        return losesLog(options) ? ReadGuarantee.UNKNOWN : ReadGuarantee.LINEARIZABLE;
+    }
+
+    private static boolean losesLog(Options options) {
+        return options.get(KEEPS.name()).equals("lost");
     }
 
     @Override
