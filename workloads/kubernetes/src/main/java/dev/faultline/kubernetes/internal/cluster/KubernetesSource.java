@@ -34,8 +34,9 @@ public final class KubernetesSource implements ProviderSource {
     /** Those of them whose proofs compare the times of several pods. */
     static final Set<String> ON_NETWORK = Set.of("partition", "slow", "loss", "connection", "partition+kill");
 
-    private static final Map<String, String> NEVER =
-            Map.of("restart/slow-start", "it limits a container's CPU, which Faultline cannot do on Kubernetes");
+    private static final Map<String, String> NEVER = Map.of(
+            "restart/slow-start",
+            "it limits a container's CPU, which Faultline cannot do on Kubernetes; use another shape");
 
     private final KubernetesClient client;
     private final ClusterChoice choice;

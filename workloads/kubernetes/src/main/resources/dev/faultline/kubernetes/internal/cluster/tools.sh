@@ -8,7 +8,7 @@ role=$1 port=$2 key=$3 silence=$4
 home=/tmp/faultline
 
 serve() {
-    mkdir -p -m 700 $home
+    mkdir -m 700 $home
     echo "$key" > $home/authorized_keys
     ssh-keygen -q -t ed25519 -N '' -C faultline -f $home/host_key || exit
     grep -v '^\(Port\|HostKey\) ' /etc/ssh/sshd_config > $home/sshd_config
