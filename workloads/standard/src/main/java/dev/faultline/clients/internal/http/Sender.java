@@ -35,7 +35,7 @@ record Sender(Connection connection, Clock clock) {
         } catch (DefiniteFailure e) {
             return new Sent(Meaning.FAILED, null, String.valueOf(e.getMessage()), 1);
         } catch (SocketTimeoutException e) {
-            return new Sent(Meaning.UNKNOWN, null, "no complete reply in time", 1);
+            return new Sent(Meaning.UNKNOWN, null, "no complete reply in the time that --op-timeout allows", 1);
         } catch (IOException e) {
             return new Sent(
                     Meaning.UNKNOWN, null, "no complete reply: " + (e.getMessage() == null ? e : e.getMessage()), 1);

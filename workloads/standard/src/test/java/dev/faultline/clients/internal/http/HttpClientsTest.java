@@ -49,6 +49,7 @@ class HttpClientsTest {
     private final List<ClientProcess> opened = new ArrayList<>();
     private int port = server.port();
     private String resend = "no";
+    private Duration timeout = Duration.ofSeconds(30);
     private long nanos;
 
     HttpClientsTest() throws IOException {}
@@ -66,7 +67,7 @@ class HttpClientsTest {
                 ClientKinds.of(Map.of("failed", 503, workload, section), Ports.client(80), Path.of(""))
                         .offered();
         Options options = Options.resolve(List.of(HttpClients.RESEND), Map.of("resend", resend));
-        opened.add(clients.client(workload, Loopback.node("n1", port), options, Duration.ofSeconds(30), Path.of("")));
+        opened.add(clients.client(workload, Loopback.node("n1", port), options, timeout, Path.of("")));
         return opened.get(opened.size() - 1);
     }
 
@@ -94,6 +95,16 @@ class HttpClientsTest {
         assertThat(call(client, "probe", null, reply(503, "", "Retry-After: 0")).outcome())
                 .isEqualTo(FAIL);
         assertThat(server.requests).hasSize(5);
+    }
+
+    @Test
+    void a_timeout_names_its_option() throws Exception {
+        timeout = Duration.ofMillis(300);
+
+        Completion late = call(client("probe", "GET /health"), "probe", null, "");
+
+        assertThat(late.outcome()).isEqualTo(INFO);
+        assertThat(String.valueOf(late.error())).contains("--op-timeout");
     }
 
     @Test
