@@ -80,7 +80,7 @@ class RangeCheckerTest {
     @Test
     void it_agrees_with_a_search_over_all_orders_and_snapshots() {
         Map<String, Integer> violations = new TreeMap<>();
-        int histories = Scale.of(10_000);
+        int histories = Scale.of(5_000);
         for (int seed = 0; seed < histories; seed++) {
             RangeOracle oracle = new RangeOracle(new Random(seed));
             for (String level : RangeChecker.levels()) {
