@@ -27,6 +27,8 @@ class KubernetesApiFaultsIT {
     private static final Path ETCD = TestKubernetes.EXAMPLES.resolve("etcd");
     private static final Path SHOP = TestKubernetes.EXAMPLES.resolve("shop");
 
+    private static boolean shopLoaded;
+
     @TempDir
     Path directory;
 
@@ -40,8 +42,11 @@ class KubernetesApiFaultsIT {
     }
 
     private static Path shop() throws IOException, InterruptedException {
-        ShopIT.buildImages();
-        KUBERNETES.load("faultline/shop-app", "faultline/published-mongodb:8.3.7");
+        if (!shopLoaded) {
+            ShopIT.buildImages();
+            KUBERNETES.load("faultline/shop-app", "faultline/published-mongodb:8.3.7");
+            shopLoaded = true;
+        }
         return SHOP;
     }
 
@@ -108,12 +113,17 @@ class KubernetesApiFaultsIT {
         Harness run = run(
                 shop(),
                 "--values=" + SHOP.resolve(values)
-                        + " --workload=set --op-timeout=3s --time-limit=40 --objective=success-rate>=100%",
+                        + " --workload=set --op-timeout=3s --time-limit=45 --objective=success-rate>=100%",
                 """
                 {"atMillis": 3000, "holdMillis": 3000, "kind": "rollout-restart", "targets": ["app"]}""");
 
         assertThat(run.verdict().verdict()).as(run.output()).isEqualTo(verdict);
         assertThat(proof(run, 0).proved()).isTrue();
         assertThat(run.output()).doesNotContain("were lost");
+        assertThat(Files.readAllLines(run.folder().events()))
+                .as("the old pods were stopped under load")
+                .filteredOn(line -> line.contains("kubernetes:Killing"))
+                .hasSize(2)
+                .allMatch(line -> Long.parseLong(line.replaceFirst("\\D*(\\d+).*", "$1")) < 35e9);
     }
 }

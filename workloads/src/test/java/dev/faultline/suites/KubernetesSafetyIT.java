@@ -138,6 +138,9 @@ class KubernetesSafetyIT {
         Harness dry = attach(tester, "--faults=kill --dry-run");
         assertThat(dry.exitCode()).isZero();
         assertThat(dry.output()).contains("attach to StatefulSet etcd", "hold it down");
+        Harness plain = attach(tester, "--faults=pod-evict --dry-run");
+        assertThat(plain.exitCode()).isZero();
+        assertThat(plain.output()).contains("evict pods").doesNotContain("ephemeral");
         assertThat(objectsOfFaultline()).isEmpty();
 
         Path schedule = schedule("""
@@ -222,6 +225,6 @@ class KubernetesSafetyIT {
     }
 
     private Path schedule(String faults) throws IOException {
-        return Files.writeString(directory.resolve("schedule.json"), "{\"version\": 1, \"faults\": [" + faults + "]}");
+        return Files.writeString(directory.resolve("schedule.json"), "{\"version\": 2, \"faults\": [" + faults + "]}");
     }
 }

@@ -16,11 +16,13 @@ import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Preflight;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,9 @@ public final class KubernetesSource implements ProviderSource {
     private final List<String> allowed;
     private final Subject subject;
     private @Nullable Preflight preflight;
+
+    /** Every kind of fault that a test has asked {@link #lacking} about, as each test does for its own before it runs. */
+    private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
     /** @param allowed what the manifests may have beyond the run's namespace, as {@link ManifestGuard} names it */
     public KubernetesSource(KubernetesClient client, ClusterChoice choice, List<String> allowed, Subject subject) {
@@ -85,6 +90,7 @@ public final class KubernetesSource implements ProviderSource {
 
     @Override
     public Map<String, String> lacking(List<String> kinds) {
+        wanted.addAll(kinds);
         return lacking(preflight());
     }
 
@@ -95,7 +101,13 @@ public final class KubernetesSource implements ProviderSource {
      */
     public List<String> dryRun(Function<Map<String, String>, List<String>> faults) {
         Preflight found = examine(false);
-        return DryRun.steps(choice, manifests(), found.allowsTools(), faults.apply(lacking(found)));
+        List<String> kinds = faults.apply(lacking(found));
+        return DryRun.steps(choice, manifests(), found.allowsTools() && !areOnlyOfApi(kinds), kinds);
+    }
+
+    /** Such a run leaves the pods without ephemeral containers, and their traffic without proxies. */
+    private static boolean areOnlyOfApi(Collection<String> kinds) {
+        return !kinds.isEmpty() && ApiFaults.ALL.containsAll(kinds);
     }
 
     private Map<String, String> lacking(Preflight found) {
@@ -158,7 +170,7 @@ public final class KubernetesSource implements ProviderSource {
                         new RunNamespace(client, choice, run, clock),
                         subject,
                         ManifestGuard.of(client, allowed),
-                        tools,
+                        tools && !areOnlyOfApi(wanted),
                         ports);
             }
         };

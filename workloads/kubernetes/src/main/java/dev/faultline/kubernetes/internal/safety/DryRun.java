@@ -62,7 +62,7 @@ public final class DryRun {
                 attached
                         ? "remove the relay and the watchdog"
                                 + (tools ? "; the ended ephemeral containers stay listed in the pods" : "")
-                        : "delete the namespace and every object that it created");
+                        : "delete the namespace and all other objects of the run");
         steps.add("leave it to the watchdog to undo the faults after " + Excerpts.seconds(Watchdog.SILENCE)
                 + " without a heartbeat");
         return steps;
