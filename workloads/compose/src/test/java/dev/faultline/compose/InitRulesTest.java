@@ -176,6 +176,13 @@ class InitRulesTest {
     }
 
     @Test
+    void the_tag_of_an_image_is_no_port_of_the_service_with_that_name() throws IOException {
+        assertThat(section("site: {image: 'php:7.0-apache', ports: [80]}, php: {image: 'php:7-fpm'}"))
+                .contains("nodes: [php] port: 9000")
+                .doesNotContain("calls: [php]");
+    }
+
+    @Test
     void a_copy_of_the_whole_project_does_not_make_replicas_peers() throws IOException {
         write("Dockerfile", "FROM node AS app\nCOPY . .\nEXPOSE 3000\nFROM postgres AS db\n");
         write("nginx.conf", "upstream app {\nserver app1:3000;\nserver app2:3000;\n}\n");

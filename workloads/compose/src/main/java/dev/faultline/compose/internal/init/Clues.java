@@ -25,6 +25,9 @@ final class Clues {
     private static final String BEFORE_HOST = "(?://|@|,|\\bserver (?:\\S+ )?|(?:_pass|_proxy|replicaof|slaveof) "
             + "|(?i:host|addr|server|node|seed|source|url|uri|endpoint|broker)\\w{0,20}(?:=|: ))";
 
+    /** In {@code php:7}, the number may be an image's tag. */
+    private static final String NOT_AN_IMAGE = "(?<!(?m:^)image \\S{1,200})";
+
     private final Service service;
     private final Setting builder;
     private final String fullImage;
@@ -84,7 +87,7 @@ final class Clues {
                 : service.ports();
         String names = hostNames(at);
         this.host = Pattern.compile("(?<![\\w.-])" + names + "(?![\\w.-])");
-        this.hostAndPort = Pattern.compile("(?<![\\w.-])" + names + ":(\\d{1,5})\\b(?!@)");
+        this.hostAndPort = Pattern.compile("(?<![\\w.-])" + names + NOT_AN_IMAGE + ":(\\d{1,5})\\b(?!@)");
         this.address =
                 Pattern.compile(hostAndPort + "|" + BEFORE_HOST + names + "(?![\\w.-]|:[^\\s@/,]*@)|=" + names + ",");
         this.addressInCode = Pattern.compile("(?i)(?:(?:://|://\\S{1,80}@|(?:host|server)\\w{0,9}(?:=|: ?|,\\s?))"
