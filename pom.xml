@@ -348,7 +348,7 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-autoscaling</artifactId>
+        <artifactId>kubernetes-model-admissionregistration</artifactId>
         <version>${fabric8.version}</version>
       </dependency>
       <!-- It uses the HTTP client of the JDK instead of Vert.x. -->

@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-autoscaling</artifactId>
+      <artifactId>kubernetes-model-admissionregistration</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -68,10 +68,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.mwiede</groupId>
-      <artifactId>jsch</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
