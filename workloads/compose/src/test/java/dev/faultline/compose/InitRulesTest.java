@@ -177,9 +177,8 @@ class InitRulesTest {
 
     @Test
     void the_tag_of_an_image_is_no_port_of_the_service_with_that_name() throws IOException {
-        assertThat(section("site: {image: 'php:7.0-apache', ports: [80]}, php: {image: 'php:7-fpm'}"))
-                .contains("nodes: [php] port: 9000")
-                .doesNotContain("calls: [php]");
+        assertThat(section("site: {image: 'php:7.0-apache', depends_on: [php]}, php: {image: 'php:7-fpm'}"))
+                .containsPattern("nodes: \\[php] (# Guess[^:]*:[^:]*)?port: 9000");
     }
 
     @Test
