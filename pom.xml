@@ -323,11 +323,6 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-admissionregistration</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-model-apps</artifactId>
         <version>${fabric8.version}</version>
       </dependency>

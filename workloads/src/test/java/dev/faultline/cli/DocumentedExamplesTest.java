@@ -44,6 +44,7 @@ class DocumentedExamplesTest {
             import dev.faultline.harness.operation.Operation;
             import dev.faultline.harness.option.Options;
             import dev.faultline.harness.system.SystemUnderTest;
+            import dev.faultline.kubernetes.KubernetesSystem;
             import dev.faultline.systems.etcd.Etcd;
             import dev.faultline.workloads.register.Register;
             import java.io.IOException;
