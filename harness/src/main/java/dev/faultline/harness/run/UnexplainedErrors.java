@@ -2,13 +2,17 @@ package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.store.FaultsRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds errors that no fault explains. Checkers skip operations with errors, so such errors can hide a loss or an outage. */
@@ -35,6 +39,40 @@ final class UnexplainedErrors {
      * @param answers the errors that count as answers
      */
     static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers) {
+        return totalOutage(history, faults, answers)
+                .or(() -> faults.faults().isEmpty() ? stalledFunction(history, answers) : Optional.empty());
+    }
+
+    /** Final reads can succeed while every write still times out, as in a retry storm. */
+    private static Optional<String> stalledFunction(History history, Set<String> answers) {
+        Map<String, List<Operation>> unanswered = new TreeMap<>();
+        for (Operation operation : history.operations()) {
+            if (operation.outcome() != Outcome.INFO
+                    || Reply.to(operation, answers).serves()) {
+                unanswered.put(operation.function(), new ArrayList<>());
+            } else if (unanswered.containsKey(operation.function())) {
+                unanswered.get(operation.function()).add(operation);
+            }
+        }
+        for (List<Operation> tail : unanswered.values()) {
+            if (tail.isEmpty()) {
+                continue;
+            }
+            Operation last = tail.get(tail.size() - 1);
+            long nanos = last.invokedAt() - tail.get(0).invokedAt();
+            if (nanos > FINAL_OUTAGE_NANOS_MAX) {
+                return Optional.of(String.format(
+                        Locale.ROOT,
+                        "no %s succeeded in its last %.1f s, although the run had no fault; the last one ended with: %s",
+                        last.function(),
+                        nanos / 1e9,
+                        last.error()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
         long healed = lastHeal(faults);
         List<Operation> served = servedAfter(healed, history, answers);
         long since = served.stream().mapToLong(Operation::completedAt).reduce(healed, Math::max);

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UnexplainedErrorsTest {
     @TempDir
+    Path scratch;
+
+    @TempDir
     Path folder;
 
     /** One read each second: {@code +} succeeds, and {@code -} fails with this error. */
@@ -74,5 +77,29 @@ class UnexplainedErrorsTest {
                 .isPresent();
         assertThat(UnexplainedErrors.unseenReturn(reads("++--+", "locked"), faults, Set.of()))
                 .isEmpty();
+    }
+
+    @Test
+    void final_reads_do_not_hide_that_writes_stopped_without_a_fault() throws Exception {
+        assertThat(UnexplainedErrors.finalOutage(addsThenRead("ok info info info info"), Recorded.faults(), Set.of()))
+                .hasValueSatisfying(cause -> assertThat(cause).contains("no add succeeded in its last 6.0 s"));
+        for (String adds : new String[] {"ok info info info", "ok info info info info ok", "ok fail fail fail fail"}) {
+            assertThat(UnexplainedErrors.finalOutage(addsThenRead(adds), Recorded.faults(), Set.of()))
+                    .isEmpty();
+        }
+    }
+
+    /** An add every two seconds with these outcomes, and then a successful read. */
+    private History addsThenRead(String outcomes) throws Exception {
+        StringBuilder text = new StringBuilder();
+        String line = "{:type :%s, :f :%s, :value 1, :process %d, :time %d}%n";
+        String[] types = (outcomes + " ok").split(" ", -1);
+        for (int i = 0; i < types.length; i++) {
+            String function = i == types.length - 1 ? "read" : "add";
+            text.append(line.formatted("invoke", function, i, i * 2_000_000_000L));
+            text.append(line.formatted(types[i], function, i, i * 2_000_000_000L + 1));
+        }
+        return History.recover(Files.writeString(scratch.resolve("history.edn"), text))
+                .history();
     }
 }
