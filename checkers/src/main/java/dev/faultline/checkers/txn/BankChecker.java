@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
@@ -183,6 +184,15 @@ public final class BankChecker implements Checker {
                 .filter(read -> last.reads().contains(read.operation()))
                 .toList();
         Verdict verdict = ofReads(finals, transfers, details);
+        for (BankRead read : reads) {
+            if (verdict instanceof Valid
+                    && last.unsettled().contains(read.operation())
+                    && ofReads(List.of(read), transfers, new LinkedHashMap<>()) instanceof Invalid) {
+                return Verdict.unknown(
+                        "the final balances of " + read.operation().node()
+                                + " are unknown: its last read is wrong, but a saga may have been running");
+            }
+        }
         long intermediate = reads.stream().filter(BankRead::isWrong).count();
         if (intermediate > 0 && verdict instanceof Valid) {
             details.merge(

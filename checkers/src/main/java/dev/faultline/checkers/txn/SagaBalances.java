@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * a transfer of unknown outcome may begin late and be half done during that read.
  *
  * @param reads the final read of each node that has one
+ * @param unsettled the last read of each other node
  * @param lack why the final balances are unknown, or empty
  */
-record SagaBalances(List<Operation> reads, Optional<String> lack) {
+record SagaBalances(List<Operation> reads, List<Operation> unsettled, Optional<String> lack) {
     static final String RUNNING = "running";
 
     /** @param operations those that did not fail, in the order of their invocations */
@@ -36,11 +37,13 @@ record SagaBalances(List<Operation> reads, Optional<String> lack) {
                 .forEach(call -> byNode.computeIfAbsent(call.node(), node -> new ArrayList<>())
                         .add(call));
         List<Operation> reads = new ArrayList<>();
+        List<Operation> unsettled = new ArrayList<>();
         String lack = byNode.isEmpty() ? "no read succeeded after the last transfer" : null;
         for (List<Operation> calls : byNode.values()) {
             Operation running = last(calls, RUNNING, Operation.NEVER);
             Operation read = last(calls, "read", Operation.NEVER);
             if (running == null) {
+                Optional.ofNullable(read).ifPresent(unsettled::add);
                 continue;
             }
             Collection<?> sagas = new Parts(running).collection(running.result());
@@ -52,13 +55,15 @@ record SagaBalances(List<Operation> reads, Optional<String> lack) {
                     && read.invokedRank() > running.completedRank()
                     && Objects.equals(before.result(), read.result())) {
                 reads.add(read);
+            } else if (read != null) {
+                unsettled.add(read);
             }
         }
         if (lack == null && reads.isEmpty()) {
             lack = "the final balances are unknown: no node returned the same balances before and after an operation"
                     + " running that found no saga";
         }
-        return new SagaBalances(reads, Optional.ofNullable(lack));
+        return new SagaBalances(reads, unsettled, Optional.ofNullable(lack));
     }
 
     private static @Nullable Operation last(List<Operation> calls, String function, int completedBefore) {

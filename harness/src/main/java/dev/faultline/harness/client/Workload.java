@@ -216,6 +216,11 @@ public interface Workload<S extends Service> {
         return (reads == Replicas.Demand.LINEARIZABLE || singleServer) && !changesMembers();
     }
 
+    /** Whether {@code hunt} runs it on this system only if the user names it, whatever the options are. Default: false. */
+    default boolean isHuntedOnlyByName(SystemUnderTest system) {
+        return false;
+    }
+
     /**
      * How many clients there are.
      *

@@ -123,7 +123,9 @@ public final class Objective {
 
     /** A lower bound can prove only that a value is high enough. */
     private boolean isOpen(Sample sample) {
-        return sample.atLeast() && (comparison.boundsAbove() || !comparison.holds(sample.value(), bound));
+        return sample.atLeast()
+                ? comparison.boundsAbove() || !comparison.holds(sample.value(), bound)
+                : !comparison.holds(sample.possible(), bound);
     }
 
     private Sample worst(List<Sample> samples) {

@@ -267,9 +267,11 @@ public final class Judge {
 
     private Optional<ShardMeasurement> shards(RunFolder folder) {
         List<ShardSample> samples = lines(folder.shards(), ShardSample.class);
-        return system instanceof Sharded sharded && !samples.isEmpty()
+        int nodes = (int) samples.stream().map(ShardSample::node).distinct().count();
+        return system instanceof Sharded sharded && !samples.stream().allMatch(ShardSample::failed)
                 ? Optional.of(new ShardMeasurement(
                         samples,
+                        sharded.spareNodes(nodes, options),
                         call -> workload.keys(call.function(), call.argument()),
                         key -> sharded.position(key, options)))
                 : Optional.empty();

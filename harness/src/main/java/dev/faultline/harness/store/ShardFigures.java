@@ -1,6 +1,7 @@
 package dev.faultline.harness.store;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was measured of a sharded system, in {@code metrics.json}. Times are nanoseconds of the history's clock.
@@ -26,11 +27,14 @@ public record ShardFigures(
      * The transactions that nodes reported as in doubt, or as waiting for a lock. A wait lasts from the first sample that
      * lists the transaction to the last, so waits that are shorter than the time between two samples count as 0.
      *
+     * @param longestPossible the longest wait if waits also filled the times in which too few nodes answered; null if
+     *     such a time never ended
      * @param total the sum over all transactions
      * @param unfinished how many were still in the last sample of some node
      * @param series for each step, the largest number of transactions that waited at once
      */
-    public record Waits(long longest, long total, int unfinished, List<Integer> series) {
+    public record Waits(
+            long longest, @Nullable Long longestPossible, long total, int unfinished, List<Integer> series) {
         public Waits {
             series = List.copyOf(series);
         }

@@ -16,6 +16,11 @@ public interface Sharded {
      */
     Status shardStatus(Node node) throws Exception;
 
+    /** How many of the nodes may fail to answer while the others still report every waiting transaction. Default: 0. */
+    default int spareNodes(int nodes, Options options) {
+        return 0;
+    }
+
     /** Where a workload's key (a row, a list or an account) lies in the {@link ShardMap}: the key itself, or its hash. */
     long position(long key, Options options);
 

@@ -159,16 +159,16 @@ abstract class AllOrNothing implements Checker {
         }
 
         private Verdict of(Effects effects) {
-            List<Effects> earlier = settled.values().stream()
-                    .filter(other -> other.read.completedRank() < effects.read.invokedRank())
-                    .toList();
+            List<Effects> earlier = before(effects);
             Map<Change, Violation> violations = new LinkedHashMap<>();
             Change open = null;
             for (Change change : changes.values()) {
                 boolean seen = change.outcome() != Outcome.OK && firstShowing(change, earlier) != null;
                 boolean whole = effects.isEverywhere(change, 0) || effects.isEverywhere(change, 1);
                 if (change.outcome() != Outcome.INFO || seen || whole) {
-                    judge(change, effects, seen).ifPresent(violation -> violations.put(change, violation));
+                    judge(change, effects, seen)
+                            .or(() -> seen ? vanished(change, effects) : Optional.empty())
+                            .ifPresent(violation -> violations.put(change, violation));
                 } else {
                     open = change;
                 }
@@ -187,6 +187,28 @@ abstract class AllOrNothing implements Checker {
                     ? Verdict.valid()
                     : Verdict.unknown("the last read shows a part of " + noun + " " + open.id()
                             + ", which may have begun during that read; one more read would decide");
+        }
+
+        private List<Effects> before(Effects effects) {
+            return settled.values().stream()
+                    .filter(other -> other.read.completedRank() < effects.read.invokedRank())
+                    .toList();
+        }
+
+        /** All final reads that follow the proof that a change had begun show its final state, so they must agree. */
+        private Optional<Violation> vanished(Change change, Effects effects) {
+            if (!effects.isEverywhere(change, 0)) {
+                return Optional.empty();
+            }
+            for (Operation read : finals.lastOfEachNode()) {
+                Effects other = settled.get(read.invokedRank());
+                if (other != null && other.isEverywhere(change, 1) && firstShowing(change, before(other)) != null) {
+                    return Optional.of(new Violation(
+                            "lost",
+                            "has no effect, although the final read of another node shows it finished and wholly done"));
+                }
+            }
+            return Optional.empty();
         }
 
         private static @Nullable Effects firstShowing(Change change, List<Effects> reads) {

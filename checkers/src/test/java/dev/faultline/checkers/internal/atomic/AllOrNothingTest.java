@@ -30,6 +30,7 @@ class AllOrNothingTest {
     private static final class Script {
         private final List<Event> events = new ArrayList<>();
         private final boolean sagas;
+        private String node = "n1";
 
         /** Begins with the changes 100 and 101, which keep the history from being vacuous. */
         Script(boolean sagas) {
@@ -72,7 +73,7 @@ class AllOrNothingTest {
         }
 
         private Script add(Event event) {
-            events.add(event.at(events.size() * SECOND));
+            events.add(event.at(events.size() * SECOND).with("node", node));
             return this;
         }
 
@@ -115,6 +116,17 @@ class AllOrNothingTest {
         assertThat(script.answer(stuck).answer(stuck).answer(stuck).verdict()).startsWith("Unknown");
         assertThat(script.answer(stuck).verdict()).startsWith("Invalid").contains("still in doubt 6.000 s after");
         assertThat(script.read(counts("0")).verdict()).startsWith("Valid");
+    }
+
+    /** After a single read of ones, the saga may have begun during that read and been compensated afterwards. */
+    @ParameterizedTest
+    @CsvSource({"1, Valid", "2, another node shows it finished and wholly done"})
+    void a_finished_saga_must_not_vanish_on_another_node(int reads, String verdict) {
+        Script script = new Script(true).change(0, List.of(0, 1), false, Outcome.INFO);
+        IntStream.range(0, reads).forEach(read -> script.read(counts("1 1")));
+        script.node = "n2";
+
+        assertThat(script.read(counts("0 0")).verdict()).contains(verdict);
     }
 
     @Test

@@ -49,13 +49,22 @@ public final class ShardSampler implements AutoCloseable {
     }
 
     public void sample(Node node) {
+        long asked = now.getAsLong();
         try {
             record(node.name(), system.shardStatus(node));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
             LOG.debug("{} reported no shard status: {}", node, e.getMessage());
+            if (!Thread.currentThread().isInterrupted()) {
+                recordFailure(node.name(), asked);
+            }
         }
+    }
+
+    private synchronized void recordFailure(String node, long asked) {
+        idle.remove(node);
+        lines.append(List.of(new ShardSample(asked, node, null, List.of(), List.of(), true)));
     }
 
     private synchronized void record(String node, Sharded.Status status) {
@@ -65,8 +74,8 @@ public final class ShardSampler implements AutoCloseable {
         boolean waits = !status.inDoubt().isEmpty() || !status.blocked().isEmpty();
         boolean changed = waits ? idle.remove(node) : idle.add(node);
         if (waits || changed || news != null) {
-            lines.append(List.of(
-                    new ShardSample(now.getAsLong(), node, news, sorted(status.inDoubt()), sorted(status.blocked()))));
+            lines.append(List.of(new ShardSample(
+                    now.getAsLong(), node, news, sorted(status.inDoubt()), sorted(status.blocked()), false)));
         }
     }
 

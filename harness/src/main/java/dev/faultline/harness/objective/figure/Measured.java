@@ -18,8 +18,13 @@ public record Measured(List<Sample> samples, List<String> gaps) {
     /**
      * @param atLeast whether it is only known to be no less
      * @param told as a clause with its numbers: {@code F3 (kill n2) took 14.2 s}
+     * @param possible how high the value may have been while it was not observed
      */
-    public record Sample(double value, boolean atLeast, String told) {}
+    public record Sample(double value, boolean atLeast, String told, double possible) {
+        public Sample(double value, boolean atLeast, String told) {
+            this(value, atLeast, told, value);
+        }
+    }
 
     public static Measured gap(String why) {
         return new Measured(List.of(), List.of(why));

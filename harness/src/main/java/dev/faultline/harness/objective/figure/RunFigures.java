@@ -252,7 +252,17 @@ public final class RunFigures {
         double nanos = (double) waits.longest();
         String told = "the longest that a transaction " + what + " was " + Unit.DURATION.print(nanos)
                 + (waits.unfinished() > 0 ? ", and " + waits.unfinished() + " still waited at the end" : "");
-        return new Measured(List.of(new Measured.Sample(nanos, waits.unfinished() > 0, told)), List.of());
+        Long possible = waits.longestPossible();
+        if (possible == null) {
+            return new Measured(
+                    List.of(new Measured.Sample(nanos, true, told + ", but a node did not answer at the end")),
+                    List.of());
+        }
+        if (possible > waits.longest()) {
+            told += ", or up to " + Unit.DURATION.print((double) possible) + " while a node did not answer";
+        }
+        return new Measured(
+                List.of(new Measured.Sample(nanos, waits.unfinished() > 0, told, (double) possible)), List.of());
     }
 
     public Measured refused() {

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at nanoseconds of the history's clock
  * @param map null unless it is newer than every map before it
+ * @param failed whether the node did not answer; {@code at} is then the time of the request
  */
-public record ShardSample(long at, String node, @Nullable ShardMap map, List<String> inDoubt, List<String> blocked) {
+public record ShardSample(
+        long at, String node, @Nullable ShardMap map, List<String> inDoubt, List<String> blocked, boolean failed) {
     public ShardSample {
         inDoubt = List.copyOf(inDoubt);
         blocked = List.copyOf(blocked);

@@ -92,7 +92,8 @@ public record Guarantees(
 
     private static boolean isClaimed(SystemUnderTest system, Check check) {
         Options resolved = Allowed.options(check.options(), system, check.workload());
-        return check.isNamed() || check.workload().isGuaranteedBy(system, resolved);
+        return !check.workload().isHuntedOnlyByName(system)
+                && (check.isNamed() || check.workload().isGuaranteedBy(system, resolved));
     }
 
     /** The options that the system or this workload declares, if it allows their values. */

@@ -3,8 +3,20 @@ package dev.faultline.hunt.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.Words;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.sim.SimulationSource;
+import dev.faultline.systems.reference.ReferenceSystem;
+import dev.faultline.workloads.append.Append;
+import dev.faultline.workloads.txn.Ranges;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -48,5 +60,38 @@ class GuaranteesTest {
                 .filteredOn(fault -> !fault.byDefault())
                 .extracting(AllowedFault::word)
                 .containsExactly("clock", "disk:lose");
+    }
+
+    /** Stands for a client program without a list of workloads. */
+    private static final class Program extends ReferenceSystem implements TakesOperations {
+        Program() {
+            super("single-leader");
+        }
+
+        @Override
+        protected Map<String, String> programOptions(Options options) {
+            return Map.of();
+        }
+
+        @Override
+        public ClientProcess client(Node node, Options options, Duration timeout, Path log) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private static List<String> workloadsOfProgram(String... named) {
+        List<Workload<?>> known = List.of(new Append(), new Ranges());
+        return new Guarantees(List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3)
+                .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource())
+                .checks()
+                .stream()
+                .map(Scope.Check::name)
+                .toList();
+    }
+
+    @Test
+    void a_client_program_gets_range_queries_only_on_request() {
+        assertThat(workloadsOfProgram()).containsExactly("append");
+        assertThat(workloadsOfProgram("ranges")).containsExactly("ranges");
     }
 }

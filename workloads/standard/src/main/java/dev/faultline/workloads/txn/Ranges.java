@@ -65,6 +65,12 @@ public final class Ranges extends RowWorkload {
         return system instanceof Transactions.Offered offered && offered.offersQueries();
     }
 
+    /** A client program may support the function {@code txn} without knowing these steps. */
+    @Override
+    public boolean isHuntedOnlyByName(SystemUnderTest system) {
+        return !runsOn(system);
+    }
+
     @Override
     public boolean canBeRouted(Options options) {
         return true;

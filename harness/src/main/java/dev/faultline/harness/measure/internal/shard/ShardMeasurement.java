@@ -25,14 +25,15 @@ import java.util.stream.Collectors;
  * clients experienced.
  *
  * @param samples at least one
+ * @param spareNodes how many nodes may fail to answer without hiding a wait
  * @param keys the keys that an operation names
  * @param position where a key lies in the shard map
  */
 public record ShardMeasurement(
-        List<ShardSample> samples, Function<Operation, List<Long>> keys, LongUnaryOperator position) {
+        List<ShardSample> samples, int spareNodes, Function<Operation, List<Long>> keys, LongUnaryOperator position) {
 
     public ShardFigures of(CallTable calls, ClientTime time) {
-        long end = Math.max(time.end(), samples.get(samples.size() - 1).at());
+        long end = samples.stream().mapToLong(ShardSample::at).reduce(time.end(), Math::max);
         Steps steps = Steps.until(end);
         MapHistory maps = new MapHistory(samples);
         Map<String, Tally> tallies = new TreeMap<>();
@@ -50,8 +51,8 @@ public record ShardMeasurement(
         }
         return new ShardFigures(
                 steps.nanos(),
-                WaitTimes.of(samples, ShardSample::inDoubt, steps),
-                WaitTimes.of(samples, ShardSample::blocked, steps),
+                WaitTimes.of(samples, ShardSample::inDoubt, spareNodes, steps),
+                WaitTimes.of(samples, ShardSample::blocked, spareNodes, steps),
                 tallies.entrySet().stream()
                         .map(shard -> shard.getValue().figures(shard.getKey()))
                         .sorted(Comparator.comparingLong(shard -> -shard.operations()))

@@ -28,11 +28,15 @@ class ShardMeasurementTest {
                 .mapToObj(i -> new ShardMap.Shard("s" + i, i * KEYS / owners.length(), owners.substring(i, i + 1)))
                 .toList();
         ShardMap map = new ShardMap(second, List.of(groups.split("")), shards);
-        return new ShardSample(second * SECOND, "n1", map, List.of(), List.of());
+        return new ShardSample(second * SECOND, "n1", map, List.of(), List.of(), false);
+    }
+
+    private static ShardSample failed(long second, String node) {
+        return new ShardSample(second * SECOND, node, null, List.of(), List.of(), true);
     }
 
     private static ShardSample inDoubt(long second, String node, String... names) {
-        return new ShardSample(second * SECOND, node, null, List.of(names), List.of());
+        return new ShardSample(second * SECOND, node, null, List.of(names), List.of(), false);
     }
 
     /** For ten seconds, each key's own client writes it every second. The upper half is refused in seconds 4 and 5. */
@@ -47,7 +51,7 @@ class ShardMeasurementTest {
             }
         }
         CallTable calls = CallTable.of(History.of(events), Set.of(), Set.of(), SECOND, 10 * SECOND);
-        return new ShardMeasurement(List.of(samples), call -> List.of((Long) call.argument()), key -> key)
+        return new ShardMeasurement(List.of(samples), 0, call -> List.of((Long) call.argument()), key -> key)
                 .of(calls, new ClientTime(calls, KEYS, 10 * SECOND));
     }
 
@@ -96,6 +100,22 @@ class ShardMeasurementTest {
                 .inDoubt();
 
         assertThat(waits)
-                .isEqualTo(new ShardFigures.Waits(5 * SECOND, 6 * SECOND, 1, List.of(0, 1, 2, 2, 1, 1, 1, 0, 0, 0)));
+                .isEqualTo(new ShardFigures.Waits(
+                        5 * SECOND, 5 * SECOND, 6 * SECOND, 1, List.of(0, 1, 2, 2, 1, 1, 1, 0, 0, 0)));
+    }
+
+    @Test
+    void a_wait_may_fill_the_time_in_which_its_node_did_not_answer() {
+        ShardSample down = failed(3, "n2");
+
+        assertThat(longestPossible(inDoubt(1, "n2", "t"), down, inDoubt(8, "n2")))
+                .isEqualTo(7 * SECOND);
+        assertThat(longestPossible(down, inDoubt(7, "n2", "t"), inDoubt(9, "n2", "t")))
+                .isEqualTo(6 * SECOND);
+        assertThat(longestPossible(inDoubt(0, "n1"), down)).isNull();
+    }
+
+    private static Long longestPossible(ShardSample... samples) {
+        return measure(samples).inDoubt().longestPossible();
     }
 }

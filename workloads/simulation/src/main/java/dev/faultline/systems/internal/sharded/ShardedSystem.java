@@ -142,6 +142,12 @@ public final class ShardedSystem extends ReferenceSystem
         }
     }
 
+    /** The next leader of a replicated data group reports its transactions. */
+    @Override
+    public int spareNodes(int nodes, Options options) {
+        return options.get("participants").equals("single") ? 0 : nodes - quorum(nodes);
+    }
+
     @Override
     public long position(long key, Options options) {
         return options.get("sharding").equals("hash") ? Placement.hash(key) : key;

@@ -63,11 +63,31 @@ class ShardedSystemTest {
         assertThat(during(partition, "three-phase")).isInvalid().because("half committed");
     }
 
-    /** Many transactions are in flight when the fault begins. */
-    private ChaosRun during(String fault, String commit) throws Exception {
-        Path schedule = Files.writeString(
+    @Test
+    void an_objective_is_open_if_a_wait_may_have_broken_it_while_the_only_replica_was_down() throws Exception {
+        assertThat(killOfN2("single", "time-blocked<3s")).isUnknown().because("did not answer");
+        assertThat(killOfN2("single", "time-blocked<6s")).isValid();
+        assertThat(killOfN2("replicated", "time-blocked<3s")).isValid();
+    }
+
+    private ChaosRun killOfN2(String participants, String objective) throws Exception {
+        return test(new AtomicCommit(), 5)
+                .option("participants", participants)
+                .option("timeout-millis", "400")
+                .rate(4)
+                .schedule(schedule("\"kind\": \"kill\", \"targets\": [\"n2\"]"))
+                .objectives(objective)
+                .run();
+    }
+
+    private Path schedule(String fault) throws Exception {
+        return Files.writeString(
                 results.resolve("schedule.json"),
                 "{\"version\": 1, \"faults\": [{\"atMillis\": 500, \"holdMillis\": 4000, " + fault + "}]}");
+    }
+
+    /** Many transactions are in flight when the fault begins. */
+    private ChaosRun during(String fault, String commit) throws Exception {
         return test(new AtomicCommit(), 5)
                 .option("commit", commit)
                 .option("coordinator", "single")
@@ -76,7 +96,7 @@ class ShardedSystemTest {
                 .latency(Duration.ofMillis(20))
                 .concurrency("30")
                 .rate(150)
-                .schedule(schedule)
+                .schedule(schedule(fault))
                 .run();
     }
 
