@@ -84,7 +84,7 @@ public final class KubernetesSystem {
         return this;
     }
 
-    /** Allows {@code cluster-wide} objects, or objects in {@code other-namespaces}, in the manifests. */
+    /** Allows {@code cluster-wide} objects in the manifests. */
     public KubernetesSystem allow(String reach) {
         allowed.add(reach);
         return this;

@@ -16,6 +16,11 @@ record DetourProof(Optional<Detours.Finding> finding) {
         return new DetourProof(Detours.of(field.cluster().network()).examine(links, sinceNanos));
     }
 
+    /** As {@link #take}, for a filter that has rules only at the receiver of each link. */
+    static DetourProof takeAtReceivers(Field field, Set<Link> links, long sinceNanos) {
+        return new DetourProof(Detours.of(field.cluster().network()).examineAtReceivers(links, sinceNanos));
+    }
+
     Evidence addTo(Evidence direct) {
         return finding.map(found -> new Evidence(
                         direct.proved() && found.held(),

@@ -42,6 +42,11 @@ public interface Detours {
         return Optional.empty();
     }
 
+    /** As {@link #examine}, for a filter that has rules only at the receiver of each link. */
+    default Optional<Finding> examineAtReceivers(Set<Link> links, long sinceNanos) {
+        return examine(links, sinceNanos);
+    }
+
     /** The detours of these links that the system uses, one line each. They pass no proxy. */
     default List<String> bypasses(Set<Link> links) {
         return List.of();

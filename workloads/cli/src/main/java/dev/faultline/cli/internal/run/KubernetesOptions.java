@@ -75,7 +75,7 @@ final class KubernetesOptions {
             defaultValue = "",
             paramLabel = "WHAT,...",
             description =
-                    "Lets the manifests have cluster-wide objects or objects in other-namespaces. Both are refused otherwise.")
+                    "Lets the manifests have cluster-wide objects, which are refused otherwise. The only value is cluster-wide.")
     String allowed = "";
 
     /** The options that were given, with paths from the top of the project or from the working directory. */

@@ -160,6 +160,12 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--leave-running: hosts are always restored after a run; remove the option");
         }
+        if (leaveRunning
+                && source instanceof KubernetesSource cluster
+                && cluster.choice().namespace().isPresent()) {
+            throw new IllegalArgumentException(
+                    "--leave-running: an attached workload keeps running anyway, and Faultline must remove its own objects; remove the option");
+        }
         if (machines.isGiven() && (!runs.areMany() || runs.isGuided() || !(source instanceof SimulationSource))) {
             machines.refuse("unless --test-count runs several random seeds in simulation");
         }

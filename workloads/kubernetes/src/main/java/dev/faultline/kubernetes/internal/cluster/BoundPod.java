@@ -1,5 +1,6 @@
 package dev.faultline.kubernetes.internal.cluster;
 
+import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,7 +138,7 @@ final class BoundPod implements AutoCloseable {
                 Tools tools = Tools.forProcesses(site, pod, container, id.get());
                 incarnation = new Incarnation(id.get(), tools, mainProcess(tools.shell()));
             } catch (ProviderException | ShellException | KubernetesClientException e) {
-                if (!awaitEnd(id.get())) {
+                if (!awaitEnd(id.get(), TO_END)) {
                     throw new ShellException(name() + ": cannot reach its processes: " + e.getMessage(), e);
                 }
             }
@@ -154,29 +156,40 @@ final class BoundPod implements AutoCloseable {
                         .thenComparingLong(SystemUnderTest.Process::pid));
     }
 
-    private boolean awaitEnd(String id) {
-        return Await.until(site.clock(), TO_END, PACE, () -> !runningId().equals(Optional.of(id)));
+    private boolean awaitEnd(String id, Duration limit) {
+        return Await.until(site.clock(), limit, PACE, () -> !runningId().equals(Optional.of(id)));
     }
 
     /** The kernel drops SIGSTOP and SIGKILL that a container sends to its own process 1, so a helper delivers them with ptrace. */
-    synchronized Shell.Result signal(long pid, String signal) {
+    Shell.Result signal(long pid, String signal) {
         String target = Long.toString(pid);
         return switch (signal) {
             case "-STOP" -> shell().exec("faultline-signal", "STOP", target);
             case "-CONT" -> shell().exec("kill", signal, target);
             case "-9", "-KILL" -> kill(target);
-            default -> {
-                // The kubelet stops a container whose image has changed as it always does: preStop hook, stop signal,
-                // grace period.
-                recordRelease();
-                Undo.image(pod, container, NO_IMAGE).apply(site.client());
-                yield new Shell.Result(0, "", "");
-            }
+            default -> stop();
         };
     }
 
+    /**
+     * The kubelet stops a container whose image has changed as it always does: preStop hook, stop signal, grace period. This returns
+     * when the container has ended. If it does not end, the hold is released and the result is a failure.
+     */
+    private Shell.Result stop() {
+        String id = runningId().orElse("");
+        recordRelease();
+        Undo.image(pod, container, NO_IMAGE).apply(site.client());
+        Duration limit =
+                TO_END.plusSeconds(Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L));
+        if (awaitEnd(id, limit)) {
+            return new Shell.Result(0, "", "");
+        }
+        release();
+        return new Shell.Result(1, "", "the container of " + name() + " did not end within " + Excerpts.seconds(limit));
+    }
+
     /** The process is stopped first, so that it cannot shut down gracefully when the kubelet sees the changed image. */
-    private Shell.Result kill(String pid) {
+    private synchronized Shell.Result kill(String pid) {
         String id = runningId().orElse("");
         Shell shell = shell();
         recordRelease();
@@ -187,7 +200,7 @@ final class BoundPod implements AutoCloseable {
         } catch (ShellException e) {
             LOG.debug("the shell in {} ended with the killed container", name(), e);
         }
-        awaitEnd(id);
+        awaitEnd(id, TO_END);
         Optional<Integer> exit = now().flatMap(now -> PodWatch.status(now, container))
                 .map(status -> status.getState().getTerminated() != null
                         ? status.getState().getTerminated()
@@ -204,7 +217,7 @@ final class BoundPod implements AutoCloseable {
                                         .orElse(""));
     }
 
-    private void recordRelease() {
+    private synchronized void recordRelease() {
         Pod now = now().orElseThrow(() -> new IllegalStateException("the pod " + name() + " is gone"));
         Undo undo = Undo.image(now, container, respelled(now, container));
         site.watchdog().record(undo);

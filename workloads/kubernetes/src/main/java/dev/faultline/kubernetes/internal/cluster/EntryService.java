@@ -1,11 +1,11 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -16,12 +16,16 @@ final class EntryService {
     private EntryService() {}
 
     /** Routes the client port of each node that the Service selects through it. */
-    static void route(KubernetesClient client, String name, List<PodNode> nodes) {
-        Service service = client.services().withName(name).get();
+    static void route(Site site, String name, List<PodNode> nodes) {
+        Service service = site.client().services().withName(name).get();
         if (service == null || !ServiceAddress.hasAddress(service)) {
             throw new ProviderException(
                     "service: must be a Service that has a cluster IP, which " + name + " is not", null);
         }
+        requireOnlyPodsOf(
+                nodes.stream().map(PodNode::controller).toList(),
+                service,
+                site.pods().all());
         int routed = 0;
         for (PodNode node : nodes) {
             Pod pod = node.pod().now().orElseThrow();
@@ -39,6 +43,22 @@ final class EntryService {
         }
         if (routed == 0) {
             throw new ProviderException("service: " + name + " leads to the client port of no node", null);
+        }
+    }
+
+    /** The load writes data, so it must not reach a workload that the user has not named. A pod that has ended gets no traffic. */
+    static void requireOnlyPodsOf(List<Controller> controllers, Service service, List<Pod> pods) {
+        for (Pod pod : pods) {
+            String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
+            if (ServiceAddress.selects(service, pod)
+                    && !"Succeeded".equals(phase)
+                    && !"Failed".equals(phase)
+                    && controllers.stream().noneMatch(controller -> PodWatch.belongs(pod, controller))) {
+                throw new ProviderException(
+                        "service: " + service.getMetadata().getName() + " also selects the pod " + PodWatch.name(pod)
+                                + ", which is not a node of the test; add its workload to --system, or use another Service",
+                        null);
+            }
         }
     }
 

@@ -100,7 +100,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         for (Topology.Member member : subject.members()) {
             nodes.add(new PodNode(site, member, subject.controllerOf(member), pods.get(nodes.size())));
         }
-        subject.service().ifPresent(service -> EntryService.route(site.client(), service, nodes));
+        subject.service().ifPresent(service -> EntryService.route(site, service, nodes));
         followLogs();
         this.events = site.namespace()
                 .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));

@@ -40,6 +40,15 @@ public final class KubernetesSource implements ProviderSource {
             "restart/slow-start",
             "it limits a container's CPU, which Faultline cannot do on Kubernetes; use another shape");
 
+    /** The proxies know the load by the relay's address, which a Service may hide. The proofs do not pass the Service. */
+    private static final List<String> ON_CLIENT_LINKS = List.of(
+            "slow/client",
+            "slow/jitter-client",
+            "slow/bandwidth-client",
+            "slow/slicer-client",
+            "connection/reset-client",
+            "connection/half-open-client");
+
     private final KubernetesClient client;
     private final ClusterChoice choice;
     private final List<String> allowed;
@@ -112,6 +121,14 @@ public final class KubernetesSource implements ProviderSource {
 
     private Map<String, String> lacking(Preflight found) {
         Map<String, String> lacking = new TreeMap<>(NEVER);
+        if (subject.service().isPresent()) {
+            String reason = "load through a Service may miss a fault of the client links; remove the setting service";
+            ON_CLIENT_LINKS.forEach(fault -> lacking.put(fault, reason));
+            if (subject.members().size() < 2) {
+                // With one node, every shape of this kind acts on the client link.
+                lacking.put("slow", reason);
+            }
+        }
         lacking.putAll(found.require().lacking());
         lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
         return lacking;

@@ -91,7 +91,7 @@ final class RunNamespace implements AutoCloseable {
         for (HasMetadata object : objects) {
             try {
                 HasMetadata created = client().resource(object).create();
-                if (guard.outlives(object, name)) {
+                if (guard.outlives(object)) {
                     keep(() -> anywhere.resource(created).delete());
                 }
             } catch (KubernetesClientException e) {

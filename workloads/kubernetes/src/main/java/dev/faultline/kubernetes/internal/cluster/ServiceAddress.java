@@ -67,6 +67,11 @@ record ServiceAddress(String name, String address, Set<String> nodes, boolean le
                         && (links.contains(new Link(node, other)) || links.contains(new Link(other, node))));
     }
 
+    /** Whether the Service's replies to this node can travel over one of these links. */
+    boolean repliesOver(String node, Set<Link> links) {
+        return nodes.stream().anyMatch(other -> !other.equals(node) && links.contains(new Link(other, node)));
+    }
+
     /** Whether the cut takes all traffic from this node to the Service, or with {@code outgoing} false, all replies. */
     boolean isCutOff(String node, boolean outgoing, Set<Link> cut) {
         return !leadsElsewhere

@@ -227,6 +227,20 @@ final class ServiceDetours implements Detours {
                                         + String.join(", ", leaks)));
     }
 
+    /** A reply through a Service has the Service's address as its source, so the receiver's rule on the sender's address misses it. */
+    @Override
+    public synchronized Optional<Finding> examineAtReceivers(Set<Link> links, long sinceNanos) {
+        Optional<Finding> general = examine(links, sinceNanos);
+        if (general.isEmpty() || !general.get().held()) {
+            return general;
+        }
+        List<String> leaks = uses(nodes, (node, service) -> service.repliesOver(node, links));
+        return leaks.isEmpty()
+                ? general
+                : Optional.of(
+                        new Finding(false, "replies through a Service pass the rules: " + String.join(", ", leaks)));
+    }
+
     @Override
     public List<String> bypasses(Set<Link> links) {
         return !overIpv6.isEmpty() ? overIpv6 : uses(nodes, (node, service) -> service.carries(node, links));

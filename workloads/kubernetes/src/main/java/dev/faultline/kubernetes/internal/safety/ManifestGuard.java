@@ -9,13 +9,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Rejects manifests that reach beyond the run's own namespace, unless the user allows that. */
+/** Rejects manifests that reach beyond the run's own namespace. The user can allow only cluster-wide objects. */
 public final class ManifestGuard {
     public static final String CLUSTER_WIDE = "cluster-wide";
-    public static final String OTHER_NAMESPACES = "other-namespaces";
 
     private static final String OPTION = "--allow";
-    private static final List<String> WORDS = List.of(CLUSTER_WIDE, OTHER_NAMESPACES);
+    private static final List<String> WORDS = List.of(CLUSTER_WIDE);
     private static final int NAMED_MAX = 5;
 
     private final List<String> allowed;
@@ -54,16 +53,18 @@ public final class ManifestGuard {
      * @throws IllegalArgumentException in one line that names the objects
      */
     public void check(List<? extends HasMetadata> objects, String namespace) {
+        if (!allowed.contains(CLUSTER_WIDE)) {
+            reject(
+                    "cluster-wide objects",
+                    "remove them, or pass " + OPTION + " " + CLUSTER_WIDE,
+                    objects.stream()
+                            .filter(object -> !isNamespaced(object))
+                            .map(ManifestGuard::title)
+                            .toList());
+        }
         reject(
-                CLUSTER_WIDE,
-                "cluster-wide objects",
-                objects.stream()
-                        .filter(object -> !isNamespaced(object))
-                        .map(ManifestGuard::title)
-                        .toList());
-        reject(
-                OTHER_NAMESPACES,
                 "objects of other namespaces",
+                "remove them, or their metadata.namespace",
                 objects.stream()
                         .filter(object -> isNamespaced(object) && isOutside(object, namespace))
                         .map(object ->
@@ -71,9 +72,9 @@ public final class ManifestGuard {
                         .toList());
     }
 
-    /** Whether the object is not removed together with this namespace. */
-    public boolean outlives(HasMetadata object, String namespace) {
-        return !isNamespaced(object) || isOutside(object, namespace);
+    /** Whether the object is not removed together with the run's namespace. */
+    public boolean outlives(HasMetadata object) {
+        return !isNamespaced(object);
     }
 
     private boolean isNamespaced(HasMetadata object) {
@@ -87,14 +88,14 @@ public final class ManifestGuard {
         return own != null && !own.isEmpty() && !own.equals(namespace);
     }
 
-    private void reject(String word, String what, List<String> found) {
-        if (found.isEmpty() || allowed.contains(word)) {
+    private static void reject(String what, String remedy, List<String> found) {
+        if (found.isEmpty()) {
             return;
         }
         int more = found.size() - NAMED_MAX;
         throw new IllegalArgumentException("--system: the manifests have " + what + " ("
                 + String.join(", ", found.subList(0, Math.min(NAMED_MAX, found.size())))
-                + (more > 0 ? " and " + more + " more" : "") + "); remove them, or pass " + OPTION + " " + word);
+                + (more > 0 ? " and " + more + " more" : "") + "); " + remedy);
     }
 
     private static String title(HasMetadata object) {

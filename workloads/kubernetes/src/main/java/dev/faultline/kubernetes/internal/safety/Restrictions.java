@@ -5,16 +5,18 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** The faults that Faultline refuses for a set of workloads whatever the cluster would permit, each with reason and remedy. */
 final class Restrictions {
-    /** The annotation by which the owner of a workload lists the {@code emptyDir} volumes that hold nothing of value. */
+    /** The annotation by which the owner of a workload lists the {@code emptyDir} and {@code ephemeral} volumes that hold nothing of value. */
     static final String DISPOSABLE = "faultline.dev/disposable-volumes";
 
     private static final String DEPLOY = "; let Faultline deploy the manifests instead";
@@ -65,23 +67,43 @@ final class Restrictions {
             refuse(List.of(ApiFaults.SCALE), "scaling " + name + " down could lose its data" + DEPLOY);
         }
         if (attached) {
-            emptyDir(workload, pod)
+            volumeLostWithPod(workload, pod)
                     .ifPresent(volume -> refuse(
                             ApiFaults.ALL,
-                            "a pod of " + name + " would lose its emptyDir volume " + volume
+                            "a pod of " + name + " would lose its "
+                                    + (volume.getEmptyDir() != null ? "emptyDir" : "ephemeral") + " volume "
+                                    + volume.getName()
                                     + "; if that holds no data, list it in the workload's annotation " + DISPOSABLE));
+        }
+        if (attached && workload instanceof StatefulSet set && updatesOnDeletion(set)) {
+            refuse(
+                    List.of(ApiFaults.DELETE, ApiFaults.EVICT),
+                    name + " has an update pending under OnDelete, so a replaced pod would run another revision;"
+                            + " finish or revert the update");
         }
     }
 
-    private static Optional<String> emptyDir(HasMetadata workload, PodSpec pod) {
+    /** Under OnDelete, currentRevision may stay behind after all pods are updated, so the counts decide. */
+    private static boolean updatesOnDeletion(StatefulSet set) {
+        StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
+        StatefulSetStatus status = set.getStatus();
+        return strategy != null
+                && "OnDelete".equals(strategy.getType())
+                && (status == null
+                        || !Objects.equals(
+                                status.getObservedGeneration(),
+                                set.getMetadata().getGeneration())
+                        || !Objects.equals(status.getUpdatedReplicas(), status.getReplicas()));
+    }
+
+    private static Optional<Volume> volumeLostWithPod(HasMetadata workload, PodSpec pod) {
         List<String> disposable = List.of(workload.getMetadata()
                 .getAnnotations()
                 .getOrDefault(DISPOSABLE, "")
                 .split("\\s*,\\s*"));
         return pod.getVolumes().stream()
-                .filter(volume -> volume.getEmptyDir() != null)
-                .map(Volume::getName)
-                .filter(volume -> !disposable.contains(volume))
+                .filter(volume -> volume.getEmptyDir() != null || volume.getEphemeral() != null)
+                .filter(volume -> !disposable.contains(volume.getName()))
                 .findFirst();
     }
 

@@ -1,9 +1,11 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
+import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -84,6 +86,40 @@ class ServiceAddressTest {
 
         assertThat(ServiceAddress.withIpv6(List.of(dual, service("db", "10.96.0.9", "db")), List.of(pod("db-0", "db"))))
                 .containsExactly("peers");
+    }
+
+    @Test
+    void repliesTravelOnlyFromThePodsBehindAService() {
+        ServiceAddress db = new ServiceAddress("db", "10.96.0.9", Set.of("n2"), false);
+
+        assertThat(db.repliesOver("n1", Set.of(new Link("n2", "n1")))).isTrue();
+        assertThat(db.repliesOver("n1", Set.of(new Link("n1", "n2"), new Link("n3", "n1"))))
+                .isFalse();
+    }
+
+    @Test
+    void theClientsServiceMaySelectOnlyPodsOfTheTest() {
+        List<Controller> named = List.of(new Controller(Controller.Kind.STATEFULSET, "db", "main"));
+        Service service = service("db", "10.96.0.9", "db");
+        Pod own = pod("db-0", "db")
+                .edit()
+                .editMetadata()
+                .addNewOwnerReference()
+                .withKind("StatefulSet")
+                .withName("db")
+                .endOwnerReference()
+                .endMetadata()
+                .build();
+        Pod ended = pod("init", "db")
+                .edit()
+                .withNewStatus()
+                .withPhase("Succeeded")
+                .endStatus()
+                .build();
+
+        EntryService.requireOnlyPodsOf(named, service, List.of(own, ended, pod("cache-0", "cache")));
+        assertThatThrownBy(() -> EntryService.requireOnlyPodsOf(named, service, List.of(own, pod("canary-0", "db"))))
+                .hasMessageContaining("db also selects the pod canary-0");
     }
 
     private static Pod pod(String name, String app) {

@@ -47,21 +47,22 @@ class GuardsTest {
     void clusterWideObjectsNeedTheirOwnPermission() {
         List<HasMetadata> objects = objects(ROLE, "apiVersion: acme.test/v1\nkind: Policy\nmetadata: {name: all}");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> allowing("other-namespaces").check(objects, "run"))
+                .isThrownBy(() -> allowing().check(objects, "run"))
                 .withMessageContaining("(ClusterRole reader, Policy all)")
                 .withMessageEndingWith("--allow cluster-wide");
         allowing("cluster-wide").check(objects, "run");
     }
 
     @Test
-    void otherNamespacesNeedTheirOwnPermission() {
+    void otherNamespacesCannotBeAllowed() {
         List<HasMetadata> objects = objects(SERVICE.formatted(", namespace: payments"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> allowing("cluster-wide").check(objects, "run"))
                 .withMessageContaining("(Service web in payments)")
-                .withMessageEndingWith("--allow other-namespaces");
-        allowing("other-namespaces").check(objects, "run");
-        assertThatIllegalArgumentException().isThrownBy(() -> allowing("all")).withMessageContaining("cluster-wide");
+                .withMessageEndingWith("metadata.namespace");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> allowing("other-namespaces"))
+                .withMessageContaining("cluster-wide");
     }
 
     @Test
@@ -85,6 +86,27 @@ class GuardsTest {
                 .doesNotContainKey("pod-delete");
         assertThat(Restrictions.of(workload("Deployment", "", "", volumes), false))
                 .isEmpty();
+    }
+
+    @Test
+    void anAttachedPodWithAnEphemeralVolumeIsNotReplaced() {
+        assertThat(Restrictions.of(workload("StatefulSet", "", "", "volumes: [{name: data, ephemeral: {}}]"), true))
+                .containsKey("pod-evict")
+                .hasEntrySatisfying("pod-delete", why -> assertThat(why).contains("ephemeral volume data"));
+    }
+
+    @Test
+    void anAttachedPodIsNotReplacedByOneOfAnotherRevision() {
+        String set = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db, generation: 2}\n"
+                + "spec: {template: {spec: {}}, updateStrategy: {type: OnDelete}}\nstatus: {replicas: 3, %s}";
+        for (String pending : List.of(
+                "observedGeneration: 2",
+                "observedGeneration: 2, updatedReplicas: 2",
+                "observedGeneration: 1, updatedReplicas: 3")) {
+            assertThat(Restrictions.of(objects(set.formatted(pending)), true)).containsKeys("pod-delete", "pod-evict");
+        }
+        assertThat(Restrictions.of(objects(set.formatted("observedGeneration: 2, updatedReplicas: 3")), true))
+                .doesNotContainKeys("pod-delete", "pod-evict");
     }
 
     @Test
