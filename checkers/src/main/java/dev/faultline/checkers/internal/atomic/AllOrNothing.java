@@ -203,9 +203,10 @@ abstract class AllOrNothing implements Checker {
             for (Operation read : finals.lastOfEachNode()) {
                 Effects other = settled.get(read.invokedRank());
                 if (other != null && other.isEverywhere(change, 1) && firstShowing(change, before(other)) != null) {
-                    return Optional.of(new Violation(
-                            "lost",
-                            "has no effect, although the final read of another node shows it finished and wholly done"));
+                    return Optional.of(
+                            new Violation(
+                                    "lost",
+                                    "has no effect, although the final read of another node shows it finished and wholly done"));
                 }
             }
             return Optional.empty();

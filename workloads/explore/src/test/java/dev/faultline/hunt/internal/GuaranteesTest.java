@@ -82,11 +82,9 @@ class GuaranteesTest {
     private static List<String> workloadsOfProgram(String... named) {
         List<Workload<?>> known = List.of(new Append(), new Ranges());
         return new Guarantees(List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3)
-                .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource())
-                .checks()
-                .stream()
-                .map(Scope.Check::name)
-                .toList();
+                .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource()).checks().stream()
+                        .map(Scope.Check::name)
+                        .toList();
     }
 
     @Test
