@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.NamedOnly;
 import dev.faultline.harness.hosts.Hosts;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.junit.ChaosRun;
@@ -244,10 +243,11 @@ class FaultPlugInIT {
 
     @Test
     void it_replaces_the_built_in_kind_of_its_name_in_place() throws IOException {
+        int linesWithoutJar = Terminal.run("list", "faults").out().size();
         Path kill = jar(results, "NAME = \"star\"", "NAME = \"kill\"");
         ends(with(kill, RUN + " --faults=kill"), ExitCode.VALID, "star partition");
         assertThat(Terminal.run("list", "faults", "--classpath=" + kill).out())
-                .hasSize(1 + Faults.WITH_COMBINED.size() + NamedOnly.KINDS.size())
+                .hasSize(linesWithoutJar)
                 .element(1 + Faults.names().indexOf("kill"))
                 .asString()
                 .contains("one node reaches all others");
