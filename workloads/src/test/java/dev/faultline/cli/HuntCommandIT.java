@@ -99,7 +99,7 @@ class HuntCommandIT {
                 "--system=single-leader --recovery-time=soon | --recovery-time:",
                 "--system=single-leader --budget=0 | --budget:",
                 "--system=single-leader --clusters=3 | --clusters: must be 1 or 2",
-                "--system=etcd --provider=ssh | --provider: hunt runs on docker or sim"
+                "--system=etcd --provider=ssh | --provider: hunt runs on docker, kubernetes or sim"
             })
     void bad_arguments_are_rejected_in_one_line_before_anything_starts(String arguments, String message) {
         Terminal.Ended ended = hunt(arguments);

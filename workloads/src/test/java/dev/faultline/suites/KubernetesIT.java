@@ -2,13 +2,21 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three etcd pods on a local Kubernetes cluster of one node. */
 @ExtendWith(Containers.class)
@@ -17,54 +25,102 @@ class KubernetesIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
 
-    private static final String PLAIN = " --system " + TestKubernetes.EXAMPLES.resolve("etcd");
-    private static final String CHART = " --system " + TestKubernetes.EXAMPLES.resolve("etcd-chart");
+    @RegisterExtension
+    final RunningEtcd running = new RunningEtcd(KUBERNETES);
 
     @TempDir
     Path results;
 
+    enum Source {
+        MANIFESTS,
+        CHART,
+        /** As a user with the Role that doctor prints. */
+        ATTACHED
+    }
+
+    private String system(Source source) throws IOException, InterruptedException {
+        return switch (source) {
+            case MANIFESTS -> "--system " + RunningEtcd.EXAMPLE;
+            case CHART -> "--system " + TestKubernetes.EXAMPLES.resolve("etcd-chart");
+            case ATTACHED -> {
+                running.start(RunningEtcd.OPT_IN, RunningEtcd.manifests());
+                yield running.options(running.tester(results));
+            }
+        };
+    }
+
     @Test
     void a_stateful_set_is_linearizable_under_a_partition() throws IOException, InterruptedException {
-        Harness run =
-                KUBERNETES.run(results, 0, "run" + PLAIN + " --faults partition --rate 30 --time-limit 13 --seed 1");
+        Harness run = KUBERNETES.run(
+                results,
+                0,
+                "run " + system(Source.MANIFESTS) + " --faults partition --rate 30 --time-limit 13 --seed 1");
 
         assertThat(run.faults().faults()).extracting(fault -> fault.kind()).contains("partition");
     }
 
-    @Test
     @Nightly
-    void a_chart_is_linearizable_under_partitions_kills_and_pauses() throws IOException, InterruptedException {
-        Harness run = KUBERNETES.run(
-                results, 0, "run" + CHART + " --faults partition,kill,pause --rate 30 --time-limit 45 --seed 1");
-
-        assertThat(run.faults().faults()).extracting(fault -> fault.kind()).contains("partition", "kill", "pause");
-    }
-
-    @Test
-    @Nightly
-    void serializable_reads_of_a_stateful_set_are_found_stale() throws IOException, InterruptedException {
-        assertStaleReads(PLAIN);
-    }
-
-    @Test
-    @Nightly
-    void serializable_reads_of_a_chart_are_found_stale() throws IOException, InterruptedException {
-        assertStaleReads(CHART);
-    }
-
-    private void assertStaleReads(String system) throws IOException, InterruptedException {
+    @ParameterizedTest
+    @EnumSource
+    void serializable_reads_are_found_stale(Source source) throws IOException, InterruptedException {
         Harness run = KUBERNETES.run(
                 results,
                 1,
-                "run" + system
-                        + " --faults partition --option reads=serializable --time-limit 60 --stop-on-violation=yes --seed 1");
+                "run " + system(source) + " --faults partition --option reads=serializable --rate 60 --time-limit 60"
+                        + " --stop-on-violation=yes --seed 1");
 
         assertThat(run.output()).contains("not linearizable");
     }
 
+    /** Attaching refuses the kinds that its last row leaves out. */
+    @Nightly
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        MANIFESTS | partition,loss,connection,partition+kill
+        MANIFESTS | slow,clock,pause,kill,restart
+        MANIFESTS | pod-delete,pod-evict,pod-scale,rollout-restart,rollout-upgrade,node-drain
+        CHART     | partition,loss,connection,partition+kill
+        CHART     | slow,clock,pause,kill,restart
+        CHART     | pod-delete,pod-evict,pod-scale,rollout-restart,rollout-upgrade,node-drain
+        ATTACHED  | partition,loss,connection,partition+kill
+        ATTACHED  | slow,clock,pause,kill,restart
+        ATTACHED  | pod-delete,pod-evict,rollout-restart
+        """)
+    void every_shape_is_proved_and_the_reads_are_linearizable(Source source, String kinds) throws Exception {
+        // The tools image has etcd too.
+        String upgrade = kinds.contains("upgrade") ? " --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE : "";
+
+        Harness run = KUBERNETES.run(
+                results, 0, "faults " + system(source) + " --faults " + kinds + upgrade + " --rate 20 --seed 1");
+
+        assertThat(run.verdict().verdict()).isEqualTo("valid");
+        assertThat(run.faults().faults())
+                .extracting(KubernetesIT::shape)
+                .containsExactlyElementsOf(offeredShapes(kinds));
+    }
+
+    private static String shape(FaultsRecord.Window fault) {
+        return fault.kind() + ":" + fault.shape();
+    }
+
+    private static List<String> offeredShapes(String kinds) {
+        return Stream.of(kinds.split(","))
+                .flatMap(kind -> Faults.named(kind).shapes().stream()
+                        .flatMap(List::stream)
+                        .map(shape -> kind + ":" + shape))
+                .filter(shape -> !shape.equals("restart:slow-start"))
+                .toList();
+    }
+
     @Test
     @Nightly
-    void every_shape_that_the_provider_offers_is_proved() throws IOException, InterruptedException {
-        KUBERNETES.run(results, 0, "faults" + PLAIN + " --rate 20 --seed 1");
+    void a_hunt_finds_the_stale_reads_and_repeats_its_finding() throws IOException, InterruptedException {
+        Harness hunt = KUBERNETES.run(
+                results,
+                1,
+                "hunt " + system(Source.MANIFESTS) + " --workload register --option reads=serializable"
+                        + " --faults partition --budget 5m --shrink-time 0 --seed 1");
+
+        assertThat(hunt.output()).contains("not linearizable", "again, attempt 1");
     }
 }

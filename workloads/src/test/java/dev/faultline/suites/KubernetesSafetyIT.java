@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.faultline.cli.Terminal;
+import dev.faultline.harness.store.FaultsRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,13 +26,33 @@ class KubernetesSafetyIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
 
-    private static final Path ETCD = TestKubernetes.EXAMPLES.resolve("etcd");
+    private static final Path ETCD = RunningEtcd.EXAMPLE;
+    private static final String READINESS = "status.containerStatuses[0].ready";
     private static final Duration GUARANTEE = Duration.ofSeconds(60);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration PACE = Duration.ofSeconds(1);
 
+    private static final String SCRATCH = "      volumes: [{name: scratch, emptyDir: {}}]\n      containers:";
+    private static final String STRANGER = """
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: {name: clients}
+        spec: {selector: {app: etcd}, ports: [{port: 2379}]}
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: stranger, labels: {app: etcd}}
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers: [{name: idle, image: faultline/etcd, imagePullPolicy: Never, command: [sleep, infinity]}]
+        """;
+
+    @RegisterExtension
+    final RunningEtcd etcd = new RunningEtcd(KUBERNETES);
+
+    private final String namespace = etcd.namespace();
     private final Kubectl admin = Kubectl.of(KUBERNETES.cluster());
-    private final String namespace = "safety-" + UUID.randomUUID().toString().substring(0, 8);
     private final List<Harness> started = new ArrayList<>();
 
     @TempDir
@@ -43,55 +63,23 @@ class KubernetesSafetyIT {
         for (Harness harness : started) {
             harness.kill();
         }
-        admin.run("delete namespace --ignore-not-found --wait=false " + namespace);
-    }
-
-    private String kubectl(String arguments) throws IOException, InterruptedException {
-        return admin.run("-n " + namespace + " " + arguments);
     }
 
     /** Starts etcd without its liveness probe, which would end a pause in the watchdog's place. */
-    private void startEtcd(String labels) throws IOException, InterruptedException {
-        admin.run("create namespace " + namespace);
-        admin.run("label namespace " + namespace + " " + labels);
-        admin.run(
-                "-n " + namespace + " apply -f -",
-                Files.readString(ETCD.resolve("etcd.yaml")).replaceFirst(" *livenessProbe:.*\n", ""));
-        kubectl("rollout status statefulset/etcd --timeout=2m");
+    private Kubectl startEtcd(String labels) throws IOException, InterruptedException {
+        etcd.start(labels, RunningEtcd.manifests().replaceFirst(" *livenessProbe:.*\n", ""));
+        return etcd.tester(directory);
     }
 
-    /** A user who has nothing but the Role that doctor prints. */
-    private Kubectl tester() throws IOException, InterruptedException {
-        admin.run(
-                "apply -f -",
-                String.join(
-                        "\n",
-                        Terminal.run("doctor", "--role", "--namespace", namespace)
-                                .out()));
-        kubectl("create serviceaccount tester");
-        kubectl("create rolebinding tester --role=faultline --serviceaccount=" + namespace + ":tester");
-        Path file = Files.copy(admin.kubeconfig(), directory.resolve("kubeconfig"));
-        Kubectl tester = new Kubectl(admin.program(), file, admin.context());
-        tester.run("config set-credentials tester --token=" + kubectl("create token tester"));
-        tester.run("config set-context " + admin.context() + " --user=tester");
-        assertThat(tester.run("auth whoami")).contains(namespace + ":tester");
-        return tester;
-    }
-
-    private Harness start(Kubectl user, String options) throws IOException {
-        List<String> words = new ArrayList<>(List.of("run", "--seed=1", "--rate=30"));
-        words.addAll(user.options());
-        words.addAll(List.of(options.split(" ", -1)));
-        Harness harness = Harness.start(Files.createTempDirectory(directory, "results"), words.toArray(String[]::new));
+    private Harness start(String command) throws IOException {
+        Harness harness =
+                KUBERNETES.start(Files.createTempDirectory(directory, "results"), command + " --seed=1 --rate=30");
         started.add(harness);
         return harness;
     }
 
     private Harness attach(Kubectl user, String options) throws IOException {
-        return start(
-                user,
-                "--system=statefulset/etcd --namespace=" + namespace + " --settings=" + ETCD.resolve("faultline.yaml")
-                        + " " + options);
+        return start("run " + etcd.options(user) + " " + options);
     }
 
     private Terminal.Ended doctor(Kubectl user) {
@@ -111,7 +99,7 @@ class KubernetesSafetyIT {
     private String objectsOfFaultline() throws IOException, InterruptedException {
         return String.join(
                 " ",
-                kubectl("get pods,services,configmaps,jobs,serviceaccounts,roles,rolebindings -o name")
+                etcd.kubectl("get pods,services,configmaps,jobs,serviceaccounts,roles,rolebindings -o name")
                         .lines()
                         .filter(name -> name.contains("/faultline-"))
                         .toList());
@@ -121,14 +109,9 @@ class KubernetesSafetyIT {
         await().atMost(PATIENCE).pollInterval(PACE).until(this::objectsOfFaultline, String::isEmpty);
     }
 
-    private String ofEtcdPods(String field) throws IOException, InterruptedException {
-        return kubectl("get pods -l app=etcd -o jsonpath={.items[*]." + field + "}");
-    }
-
     @Test
-    void a_user_with_the_printed_role_attaches_once_the_namespace_has_opted_in() throws Exception {
-        startEtcd("team=storage");
-        Kubectl tester = tester();
+    void the_printed_role_suffices_once_the_namespace_has_opted_in() throws Exception {
+        Kubectl tester = startEtcd("team=storage");
         assertRefused(attach(tester, "--faults=pod-delete"), "has not opted in");
         assertThat(doctor(tester).code()).isOne();
 
@@ -142,63 +125,105 @@ class KubernetesSafetyIT {
         assertThat(plain.exitCode()).isZero();
         assertThat(plain.output()).contains("evict pods").doesNotContain("ephemeral");
         assertThat(objectsOfFaultline()).isEmpty();
+    }
 
-        Path schedule = schedule("""
-                {"atMillis": 2000, "holdMillis": 3000, "kind": "partition", "shape": "one", "targets": ["n1"],
-                 "sides": [["n1"], ["n2", "n3"]]},
-                {"atMillis": 9000, "holdMillis": 3000, "kind": "kill", "targets": ["n2"]},
-                {"atMillis": 20000, "holdMillis": 2000, "kind": "pod-evict", "targets": ["n3"]}""");
-        assertValid(attach(tester, "--time-limit=50 --schedule=" + schedule), "partition", "kill", "pod-evict");
+    @Test
+    void attaching_refuses_what_would_harm_other_pods_or_lose_data() throws Exception {
+        etcd.start(RunningEtcd.OPT_IN, RunningEtcd.manifests().replace("      containers:", SCRATCH) + STRANGER);
+        Kubectl tester = etcd.tester(directory);
+        String settings = Files.readString(ETCD.resolve("faultline.yaml")) + "service: clients\n";
+        String throughService =
+                "run " + etcd.options(tester, Files.writeString(directory.resolve("faultline.yaml"), settings));
+
+        assertRefused(attach(tester, "--faults=rollout-restart"), "would lose its emptyDir volume scratch");
+        assertRefused(attach(tester, "--leave-running"), "--leave-running: an attached workload");
+        assertRefused(start(throughService + " --faults=slow:client"), "remove the setting service");
+        assertRefused(start(throughService), "also selects the pod stranger");
+        assertThat(etcd.ofPods("spec.ephemeralContainers")).isEmpty();
         awaitNothingLeft();
-        assertThat(ofEtcdPods("status.ephemeralContainerStatuses[*].state.running"))
-                .isEmpty();
+    }
+
+    @Test
+    void a_restart_waits_for_a_slow_graceful_shutdown() throws Exception {
+        etcd.start(
+                RunningEtcd.OPT_IN,
+                RunningEtcd.manifests()
+                        .replace("terminationGracePeriodSeconds: 5", "terminationGracePeriodSeconds: 40")
+                        .replace(
+                                "volumeMounts:",
+                                "lifecycle: {preStop: {sleep: {seconds: 20}}}\n          volumeMounts:"));
+
+        Harness run = start("faults " + etcd.options(admin) + " --faults=restart:term");
+
+        assertValid(run, "restart");
+        FaultsRecord.Window restart = run.faults().faults().get(0);
+        assertThat(Duration.ofNanos(restart.inEffectAt() - restart.injectStart()))
+                .isGreaterThan(Duration.ofSeconds(20));
     }
 
     @Test
     void under_restricted_the_api_faults_run_and_the_others_are_refused_by_name() throws Exception {
-        startEtcd("faultline.dev/allow-faults=true pod-security.kubernetes.io/enforce=restricted");
-        Kubectl tester = tester();
+        Kubectl tester = startEtcd(RunningEtcd.OPT_IN + " pod-security.kubernetes.io/enforce=restricted");
         assertThat(doctor(tester).out())
                 .anyMatch(line -> line.contains("no partition, slow") && line.contains("level restricted"));
         assertRefused(
                 attach(tester, "--faults=pod-delete,partition"), "partition is not available", "level restricted");
         assertThat(objectsOfFaultline()).isEmpty();
 
-        Path schedule = schedule("""
-                {"atMillis": 2000, "holdMillis": 2000, "kind": "pod-delete", "targets": ["n1"]},
-                {"atMillis": 15000, "holdMillis": 2000, "kind": "pod-evict", "targets": ["n2"]},
-                {"atMillis": 28000, "holdMillis": 2000, "kind": "rollout-restart", "targets": ["n1"]}""");
-        assertValid(
-                attach(tester, "--time-limit=75 --schedule=" + schedule), "pod-delete", "pod-evict", "rollout-restart");
-        assertThat(ofEtcdPods("spec.ephemeralContainers")).isEmpty();
+        Harness each = start("faults " + etcd.options(tester));
+        assertValid(each, "pod-delete", "pod-evict", "rollout-restart");
+        assertThat(each.verdict().verdict()).isEqualTo("valid");
+        assertThat(each.output().lines())
+                .anyMatch(line -> line.startsWith("without clock, connection") && line.contains("level restricted"));
+        assertThat(etcd.ofPods("spec.ephemeralContainers")).isEmpty();
         awaitNothingLeft();
     }
 
-    @Test
-    void a_partition_a_pause_and_a_held_down_pod_end_within_a_minute_of_kill_9() throws Exception {
-        startEtcd("faultline.dev/allow-faults=true");
-        Kubectl tester = tester();
+    /** Returns when one pod is cut off, one is paused and one is held down. */
+    private Harness injectThreeFaults(Kubectl user) throws IOException {
         Path schedule = schedule("""
                 {"atMillis": 1000, "holdMillis": 500000, "kind": "partition", "shape": "one", "targets": ["n1"],
                  "sides": [["n1"], ["n2", "n3"]]},
                 {"atMillis": 2000, "holdMillis": 500000, "kind": "pause", "targets": ["n2"]},
                 {"atMillis": 3000, "holdMillis": 500000, "kind": "kill", "targets": ["n3"]}""");
-        Harness run = attach(tester, "--time-limit=600 --schedule=" + schedule);
-        String readiness = "status.containerStatuses[0].ready";
+        Harness run = attach(user, "--time-limit=600 --schedule=" + schedule);
         await().atMost(PATIENCE)
                 .pollInterval(PACE)
-                .until(() -> ofEtcdPods("spec.containers[0].image").contains("HELD-DOWN"));
-        await().atMost(PATIENCE).pollInterval(PACE).until(() -> ofEtcdPods(readiness), "false false false"::equals);
+                .failFast(() -> !run.isAlive())
+                .until(() -> etcd.ofPods("spec.containers[0].image").contains("HELD-DOWN"));
+        await().atMost(PATIENCE).pollInterval(PACE).until(() -> etcd.ofPods(READINESS), "false false false"::equals);
+        return run;
+    }
+
+    @Test
+    void sigterm_heals_the_faults_and_leaves_nothing() throws Exception {
+        Harness run = injectThreeFaults(startEtcd(RunningEtcd.OPT_IN));
+
+        run.signal("TERM");
+
+        assertThat(run.exitCode()).as(run.output()).isIn(0, 2);
+        assertThat(run.faults().faults()).hasSize(3).allMatch(fault -> fault.healEnd() != null);
+        assertThat(run.output()).contains("faults and tools removed");
+        assertThat(etcd.ofPods("status.ephemeralContainerStatuses[*].state.running"))
+                .isEmpty();
+        await().atMost(GUARANTEE).pollInterval(PACE).until(() -> etcd.ofPods(READINESS), "true true true"::equals);
+        awaitNothingLeft();
+    }
+
+    @Test
+    void a_partition_a_pause_and_a_held_down_pod_end_within_a_minute_of_kill_9() throws Exception {
+        Kubectl tester = startEtcd(RunningEtcd.OPT_IN);
+        Harness run = injectThreeFaults(tester);
         assertRefused(attach(tester, "--faults=pod-delete"), "is in use by the run");
 
         run.kill();
         long killed = System.nanoTime();
 
         // A member of etcd is ready only while it is connected to a leader.
-        await().atMost(GUARANTEE).pollInterval(PACE).until(() -> ofEtcdPods(readiness), "true true true"::equals);
+        await().atMost(GUARANTEE).pollInterval(PACE).until(() -> etcd.ofPods(READINESS), "true true true"::equals);
         System.out.println("all pods were ready "
                 + Duration.ofNanos(System.nanoTime() - killed).toSeconds() + " s after the kill");
-        assertThat(ofEtcdPods("status.containerStatuses[0].restartCount")).isEqualTo("0 0 1");
+        assertThat(etcd.ofPods("status.containerStatuses[0].restartCount")).isEqualTo("0 0 1");
         assertThat(objectsOfFaultline()).contains("configmap/faultline-watchdog");
         assertValid(attach(tester, "--faults=partition --targets=one --time-limit=15"), "partition");
         awaitNothingLeft();
@@ -208,7 +233,7 @@ class KubernetesSafetyIT {
     void a_replica_count_is_restored_after_kill_9_and_the_next_start_deletes_the_namespace() throws Exception {
         Path schedule = schedule("""
                 {"atMillis": 1000, "holdMillis": 500000, "kind": "pod-scale", "shape": "down", "targets": ["n3"]}""");
-        Harness run = start(admin, "--system=" + ETCD + " --time-limit=600 --schedule=" + schedule);
+        Harness run = start("run --system=" + ETCD + " --time-limit=600 --schedule=" + schedule);
         await().atMost(PATIENCE).pollInterval(PACE).until(() -> run.hasRecorded("scale the workload"));
         String own = run.output().replaceFirst("(?s).*in the namespace (faultline-\\w+).*", "$1");
         String ready = "-n " + own + " get statefulset etcd -o jsonpath={.spec.replicas}/{.status.readyReplicas}";
@@ -217,7 +242,7 @@ class KubernetesSafetyIT {
         run.kill();
 
         await().atMost(GUARANTEE).pollInterval(PACE).until(() -> admin.run(ready), "3/3"::equals);
-        Harness next = start(admin, "--system=" + ETCD + " --time-limit=3");
+        Harness next = start("run --system=" + ETCD + " --time-limit=3");
         assertThat(next.exitCode()).as(next.output()).isZero();
         await().atMost(PATIENCE)
                 .pollInterval(PACE)

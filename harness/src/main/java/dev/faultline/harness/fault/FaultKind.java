@@ -94,6 +94,11 @@ public interface FaultKind {
         return Optional.empty();
     }
 
+    /** Whether the command {@code faults} injects this plug-in, where it is possible, if no kind is named. */
+    default boolean byDefault() {
+        return false;
+    }
+
     /** Whether the system has the capabilities that this kind needs. */
     default boolean possibleOn(SystemUnderTest system) {
         return true;

@@ -138,7 +138,7 @@ public final class Faults {
                 .orElseGet(() -> named(name));
     }
 
-    /** The kinds that are meant when none is named: those of {@link #ALL} or their replacements, and no other plug-in. */
+    /** The kinds that are meant when none is named: those of {@link #ALL} or their replacements. */
     public static List<FaultKind> byDefault() {
         return names().stream().map(Faults::named).toList();
     }

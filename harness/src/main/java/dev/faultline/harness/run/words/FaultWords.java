@@ -148,26 +148,32 @@ public record FaultWords(
     }
 
     /**
-     * Every shape once: of the kinds, or of all built-in ones that are possible when none is named.
+     * Every shape once: of the kinds, or of all that are possible by default when none is named.
      *
      * @throws IllegalArgumentException in one line, naming the option and what is allowed
      */
     public Chosen eachOnce(SystemUnderTest system, int nodes, Seed seed) {
-        Lacking lacking = machine.apply(Faults.names());
-        Predicate<String> injected = Faults.supported(system, injects);
         TargetWords aims = aims(targets.equals(TARGETS) ? List.of(Target.ONE.word()) : targets, system, nodes);
         List<FaultKind> chosen = kinds.isEmpty()
-                ? Stream.concat(Faults.byDefault().stream(), Faults.actions(system).stream())
-                        .filter(kind ->
-                                kind.possibleOn(system) && injected.test(kind.name()) && nodes >= kind.nodesMin())
-                        .filter(kind -> lacking.of(kind).isEmpty() && most(kind) > 0)
-                        .map(lacking::without)
-                        .map(this::held)
-                        .map(aims::aim)
-                        .toList()
+                ? possible(system, nodes).stream().map(aims::aim).toList()
                 : kindsOf(shares(system, aims, new Variants()));
         requireUse(Faults.names(chosen));
         return Chosen.of(FaultPlan.each(chosen, interval.plus(TO_BE_SERVED), seed), chosen);
+    }
+
+    private List<FaultKind> possible(SystemUnderTest system, int nodes) {
+        List<FaultKind> usual = Stream.concat(
+                        Faults.byDefault().stream(), Faults.available().stream().filter(FaultKind::byDefault))
+                .distinct()
+                .toList();
+        Lacking lacking = machine.apply(Faults.names(usual));
+        Predicate<String> injected = Faults.supported(system, injects);
+        return Stream.concat(usual.stream(), Faults.actions(system).stream())
+                .filter(kind -> kind.possibleOn(system) && injected.test(kind.name()) && nodes >= kind.nodesMin())
+                .filter(kind -> lacking.of(kind).isEmpty() && most(kind) > 0)
+                .map(lacking::without)
+                .map(this::held)
+                .toList();
     }
 
     /**

@@ -121,7 +121,8 @@ public final class HuntCommand implements Callable<Integer> {
     @Option(
             names = "--provider",
             paramLabel = "NAME",
-            description = "Where the nodes run: docker or sim. Default: the first provider that the system supports.")
+            description =
+                    "Where the nodes run: docker, kubernetes or sim. Default: the first provider that the system supports.")
     @Nullable
     String provider;
 
@@ -187,7 +188,8 @@ public final class HuntCommand implements Callable<Integer> {
                 kubernetes.system(system, provider, classPath).orElseGet(() -> classPath.system(system));
         ProviderSource source = classPath.provider(resolved, provider);
         if (source.name().equals("ssh")) {
-            throw new IllegalArgumentException("--provider: hunt runs on docker or sim, not on existing hosts");
+            throw new IllegalArgumentException(
+                    "--provider: hunt runs on docker, kubernetes or sim, not on existing hosts");
         }
         resolved.requireRunsOn(source);
         boolean simulated = source instanceof SimulationSource;

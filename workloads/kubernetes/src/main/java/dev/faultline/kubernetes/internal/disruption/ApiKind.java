@@ -11,6 +11,7 @@ import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.Guarded;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,11 @@ interface ApiKind extends FaultKind {
     @Override
     default ProcessEffect processEffect() {
         return ProcessEffect.MAY_END;
+    }
+
+    @Override
+    default boolean byDefault() {
+        return ApiFaults.IN_NAMESPACE.contains(name());
     }
 
     @Override

@@ -14,6 +14,9 @@ public final class ApiFaults {
 
     public static final List<String> ALL = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE, DRAIN);
 
+    /** Those that change no node, and so cannot disturb the cluster's other users. */
+    public static final List<String> IN_NAMESPACE = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE);
+
     /** The system's option that {@link #UPGRADE} reads. */
     public static final Option IMAGES = Option.text(
             "rollout-to",
