@@ -79,6 +79,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -351,7 +352,7 @@ public final class Judge {
         causes.addAll(Vacuity.causes(test, history, faults, ofProgress));
         UnexplainedErrors.unreadReplies(history).ifPresent(causes::add);
         if (causes.isEmpty() && !asked && !workload.changesMembers()) {
-            UnexplainedErrors.finalOutage(service(history), faults, workload.answers())
+            UnexplainedErrors.finalOutage(service(history), faults, workload.answers(), failover())
                     .ifPresent(causes::add);
         }
         Logs.missing(folder, test, system.logs()).ifPresent(causes::add);
@@ -375,7 +376,11 @@ public final class Judge {
     }
 
     private ProgressRule progress(TestRecord test, FaultsRecord faults) {
-        return ProgressRule.of(test, faults, system.usualFaultHold().orElse(ProgressRule.USUAL_FAILOVER));
+        return ProgressRule.of(test, faults, failover());
+    }
+
+    private Duration failover() {
+        return system.usualFaultHold().orElse(ProgressRule.USUAL_FAILOVER);
     }
 
     private VerdictRecord record(

@@ -2,11 +2,12 @@ package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.store.FaultsRecord;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,42 +35,62 @@ final class UnexplainedErrors {
     }
 
     /**
-     * An outage that outlasted all faults and never ended. A readiness check can pass although every request fails.
+     * An outage that outlasted all faults and never ended. A readiness check can pass although every request fails, and
+     * final reads can succeed although every write fails.
      *
      * @param answers the errors that count as answers
+     * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
-    static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers) {
-        return totalOutage(history, faults, answers)
-                .or(() -> faults.faults().isEmpty() ? stalledFunction(history, answers) : Optional.empty());
+    static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers, Duration failover) {
+        return totalOutage(history, faults, answers).or(() -> stalledFunction(history, faults, answers, failover));
     }
 
-    /** Final reads can succeed while every write still times out, as in a retry storm. */
-    private static Optional<String> stalledFunction(History history, Set<String> answers) {
-        Map<String, List<Operation>> unanswered = new TreeMap<>();
-        for (Operation operation : history.operations()) {
-            if (operation.outcome() != Outcome.INFO
-                    || Reply.to(operation, answers).serves()) {
-                unanswered.put(operation.function(), new ArrayList<>());
-            } else if (unanswered.containsKey(operation.function())) {
-                unanswered.get(operation.function()).add(operation);
-            }
-        }
-        for (List<Operation> tail : unanswered.values()) {
-            if (tail.isEmpty()) {
-                continue;
-            }
-            Operation last = tail.get(tail.size() - 1);
-            long nanos = last.invokedAt() - tail.get(0).invokedAt();
-            if (nanos > FINAL_OUTAGE_NANOS_MAX) {
+    private static Optional<String> stalledFunction(
+            History history, FaultsRecord faults, Set<String> answers, Duration failover) {
+        long excused = faults.faults().isEmpty() ? 0 : failover.toNanos();
+        for (List<Operation> errors : lastErrors(history, faults, answers)) {
+            Operation last = errors.get(errors.size() - 1);
+            long nanos = last.invokedAt() - errors.get(0).invokedAt();
+            if (nanos > FINAL_OUTAGE_NANOS_MAX + excused) {
                 return Optional.of(String.format(
                         Locale.ROOT,
-                        "no %s succeeded in its last %.1f s, although the run had no fault; the last one ended with: %s",
+                        "no %s succeeded in its last %.1f s, although no fault was active; the last one ended with: %s",
                         last.function(),
                         nanos / 1e9,
                         last.error()));
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * For each function that once succeeded, its errors after both its last success and the last heal, if it had any. A
+     * refusal that also occurred before the first fault is left out, because it may be the system's normal answer.
+     */
+    private static List<List<Operation>> lastErrors(History history, FaultsRecord faults, Set<String> answers) {
+        long firstFault = faults.faults().stream()
+                .mapToLong(FaultsRecord.Window::injectStart)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        long healed = lastHeal(faults);
+        Set<String> usualRefusals = new HashSet<>();
+        Map<String, List<Operation>> errors = new TreeMap<>();
+        for (Operation operation : history.operations()) {
+            Reply reply = Reply.to(operation, answers);
+            String error = String.valueOf(operation.error());
+            if (reply == Reply.REFUSED && operation.completedAt() < firstFault) {
+                usualRefusals.add(error);
+            }
+            if (reply.serves()) {
+                errors.computeIfAbsent(operation.function(), function -> new ArrayList<>())
+                        .clear();
+            } else if (operation.invokedAt() >= healed
+                    && errors.containsKey(operation.function())
+                    && (reply == Reply.UNKNOWN || !usualRefusals.contains(error))) {
+                errors.get(operation.function()).add(operation);
+            }
+        }
+        return errors.values().stream().filter(list -> !list.isEmpty()).toList();
     }
 
     private static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
@@ -101,11 +122,23 @@ final class UnexplainedErrors {
     static Optional<String> unseenReturn(History history, FaultsRecord faults, Set<String> answers) {
         long healed = lastHeal(faults);
         boolean tried = history.operations().stream().anyMatch(operation -> operation.invokedAt() > healed);
-        return healed > 0 && tried && servedAfter(healed, history, answers).isEmpty()
-                ? Optional.of(
-                        "no operation succeeded after the last fault was healed, so only the readiness check shows"
-                                + " that the system recovered; raise --time-limit")
-                : Optional.empty();
+        if (healed == 0 || !tried) {
+            return Optional.empty();
+        }
+        List<Operation> served = servedAfter(healed, history, answers);
+        if (served.isEmpty()) {
+            return Optional.of(
+                    "no operation succeeded after the last fault was healed, so only the readiness check shows"
+                            + " that the system recovered; raise --time-limit");
+        }
+        Set<String> returned = served.stream().map(Operation::function).collect(Collectors.toSet());
+        return lastErrors(history, faults, answers).stream()
+                .map(errors -> errors.get(0).function())
+                .filter(function -> !returned.contains(function))
+                .findFirst()
+                .map(function ->
+                        "every " + function + " after the last heal ended with an error, so the run does not show"
+                                + " that the system serves them again; raise --time-limit");
     }
 
     private static long lastHeal(FaultsRecord faults) {

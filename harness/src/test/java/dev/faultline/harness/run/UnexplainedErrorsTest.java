@@ -8,6 +8,8 @@ import dev.faultline.harness.store.FaultsRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,10 @@ class UnexplainedErrorsTest {
 
     @TempDir
     Path folder;
+
+    private static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers) {
+        return UnexplainedErrors.finalOutage(history, faults, answers, Duration.ofSeconds(3));
+    }
 
     /** One read each second: {@code +} succeeds, and {@code -} fails with this error. */
     private History reads(String outcomes, String error) throws IOException {
@@ -34,15 +40,15 @@ class UnexplainedErrorsTest {
 
     @Test
     void an_outage_counts_only_if_it_is_long_and_never_ends() throws IOException {
-        assertThat(UnexplainedErrors.finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of()))
+        assertThat(finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of()))
                 .get()
                 .asString()
                 .contains("in the last 7.0 s", "locked");
-        assertThat(UnexplainedErrors.finalOutage(reads("+--------+", "locked"), Recorded.faults(), Set.of()))
+        assertThat(finalOutage(reads("+--------+", "locked"), Recorded.faults(), Set.of()))
                 .isEmpty();
-        assertThat(UnexplainedErrors.finalOutage(reads("++++++----", "locked"), Recorded.faults(), Set.of()))
+        assertThat(finalOutage(reads("++++++----", "locked"), Recorded.faults(), Set.of()))
                 .isEmpty();
-        assertThat(UnexplainedErrors.finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of("locked")))
+        assertThat(finalOutage(reads("++--------", "locked"), Recorded.faults(), Set.of("locked")))
                 .isEmpty();
     }
 
@@ -62,12 +68,10 @@ class UnexplainedErrorsTest {
             run.failed(1, at, at + 1, "read", "a");
         }
         FaultsRecord faults = Recorded.faults(Recorded.proved());
-        assertThat(UnexplainedErrors.finalOutage(run.history(), faults, Set.of()))
-                .isEmpty();
+        assertThat(finalOutage(run.history(), faults, Set.of())).isEmpty();
 
         run.failed(0, 3000, 3001, "read", "a").failed(0, 9000, 9001, "read", "a");
-        assertThat(UnexplainedErrors.finalOutage(run.history(), faults, Set.of()))
-                .isPresent();
+        assertThat(finalOutage(run.history(), faults, Set.of())).isPresent();
     }
 
     @Test
@@ -81,12 +85,48 @@ class UnexplainedErrorsTest {
 
     @Test
     void final_reads_do_not_hide_that_writes_stopped_without_a_fault() throws Exception {
-        assertThat(UnexplainedErrors.finalOutage(addsThenRead("ok info info info info"), Recorded.faults(), Set.of()))
+        assertThat(finalOutage(addsThenRead("ok info info info info"), Recorded.faults(), Set.of()))
                 .hasValueSatisfying(cause -> assertThat(cause).contains("no add succeeded in its last 6.0 s"));
         for (String adds : new String[] {"ok info info info", "ok info info info info ok", "ok fail fail fail fail"}) {
-            assertThat(UnexplainedErrors.finalOutage(addsThenRead(adds), Recorded.faults(), Set.of()))
+            assertThat(finalOutage(addsThenRead(adds), Recorded.faults(), Set.of()))
                     .isEmpty();
         }
+    }
+
+    /** Writes work before a fault that is healed at 2 s. Then they are refused until this time, and reads succeed. */
+    private static Recorded readOnlyUntil(long millis) {
+        Recorded run = new Recorded().write(0, 100, 110, "a", 1);
+        for (long at = 2100; at < millis; at += 1000) {
+            run.failed(0, at, at + 1, "write", 2).read(1, at + 2, at + 3, "a", 1L);
+        }
+        return run;
+    }
+
+    @Test
+    void reads_do_not_hide_that_writes_never_returned_after_a_fault() {
+        FaultsRecord faults = Recorded.faults(Recorded.proved());
+        assertThat(finalOutage(readOnlyUntil(12_000).history(), faults, Set.of()))
+                .hasValueSatisfying(
+                        cause -> assertThat(cause).contains("no write succeeded in its last 9.0 s", "refused"));
+
+        History returned =
+                readOnlyUntil(12_000).write(0, 12_000, 12_010, "a", 3).history();
+        History refusedBeforeToo =
+                readOnlyUntil(12_000).failed(0, 200, 210, "write", 2).history();
+        for (History history : new History[] {returned, refusedBeforeToo}) {
+            assertThat(finalOutage(history, faults, Set.of())).isEmpty();
+            assertThat(UnexplainedErrors.unseenReturn(history, faults, Set.of()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void writes_that_may_still_wait_for_a_failover_get_a_remark() {
+        FaultsRecord faults = Recorded.faults(Recorded.proved());
+        History history = readOnlyUntil(10_000).history();
+        assertThat(finalOutage(history, faults, Set.of())).isEmpty();
+        assertThat(UnexplainedErrors.unseenReturn(history, faults, Set.of()))
+                .hasValueSatisfying(remark -> assertThat(remark).startsWith("every write after the last heal"));
     }
 
     /** An add every two seconds with these outcomes, and then a successful read. */
