@@ -228,12 +228,13 @@ public final class SshShell implements Shell, AutoCloseable {
         return """
             command -v %1$s >/dev/null || { echo %1$s: not found >&2; exit 127; }
             mkdir -p "$(dirname %2$s)" || exit
+            own=$(tr '\\0' ' ' </proc/$$/cmdline)
             setsid nohup %3$s >>%2$s 2>&1 </dev/null &
             for i in $(seq 100); do
               case "$(tr '\\0' ' ' </proc/$!/cmdline 2>/dev/null)" in
-                %1$s" "*|%1$s|"") break ;;
+                "$own"|"setsid "*|"nohup "*) sleep 0.01 ;;
+                *) break ;;
               esac
-              sleep 0.01
             done
             echo $!
             """.formatted(program, ShellQuoting.command(List.of(log)), ShellQuoting.command(command));
