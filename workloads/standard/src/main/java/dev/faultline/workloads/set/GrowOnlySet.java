@@ -15,13 +15,16 @@ import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ChecksRestores;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -100,14 +103,33 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
 
     /**
      * If every node has to respond, reads are retried, because the last fault may have broken a client's connection.
+     * If all reads time out, one client of each node tries again, because many large reads at once can be too much.
      */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         Operation read = Operation.of("read");
-        return eachThread(
-                Demand.of(options) != Demand.ANY
-                        ? untilOk(repeat(read).delay(ATTEMPTS_APART).limit(ATTEMPTS))
-                        : once(read));
+        Generator reads = Demand.of(options) != Demand.ANY
+                ? untilOk(repeat(read).delay(ATTEMPTS_APART).limit(ATTEMPTS))
+                : once(read);
+        return new UnlessAnswered(eachThread(reads), Settling.onEachNode(shape, reads));
+    }
+
+    /** Goes on with the fallback if none of the first operations got an answer. */
+    private record UnlessAnswered(Generator first, Generator fallback) implements Generator {
+        @Override
+        public Next next(Context context) {
+            Next next = first.next(context);
+            if (!(next instanceof Next.Done)) {
+                return next.within(rest -> new UnlessAnswered(rest, fallback));
+            }
+            return context.free().equals(context.all()) ? fallback.next(context) : Next.awaitingCompletion(this);
+        }
+
+        @Override
+        public Generator completed(Context context, Invocation invocation, Completion completion) {
+            Generator rest = first.completed(context, invocation, completion);
+            return completion.outcome() == Completion.Outcome.INFO ? new UnlessAnswered(rest, fallback) : rest;
+        }
     }
 
     @Override

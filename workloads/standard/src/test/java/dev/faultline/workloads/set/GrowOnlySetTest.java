@@ -10,15 +10,23 @@ import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.client.Workload.Shape;
+import dev.faultline.harness.generator.Generators;
+import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.Interpreter;
+import dev.faultline.harness.time.Seed;
+import dev.faultline.harness.time.VirtualScheduler;
 import dev.faultline.workloads.VirtualClients;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The workload for ten virtual seconds on a set in memory. */
@@ -110,6 +118,29 @@ class GrowOnlySetTest {
                             .word())
                     .isEqualTo(failures == 2 ? "valid" : "unknown");
         }
+    }
+
+    @Test
+    void when_all_final_reads_time_out_one_client_of_each_node_reads_again() throws Exception {
+        int[] inFlight = {0};
+        List<Integer> answered = new ArrayList<>();
+        VirtualScheduler scheduler = new VirtualScheduler();
+        BiConsumer<Invocation, Consumer<Completion>> overloaded = (read, done) -> {
+            inFlight[0]++;
+            scheduler.at(scheduler.nanos() + 1_000_000_000L, () -> {
+                boolean tooMany = inFlight[0] > SHAPE.nodes();
+                if (!tooMany) {
+                    answered.add(read.thread());
+                }
+                scheduler.at(scheduler.nanos() + 1, () -> {
+                    inFlight[0]--;
+                    done.accept(tooMany ? Completion.info(null, "timeout") : Completion.ok(List.of()));
+                });
+            });
+        };
+        new Interpreter(scheduler, new Seed(1), SHAPE.clients(), overloaded::accept, (i, done) -> {}, clients)
+                .run(Generators.onClients(workload.finalOperations(SHAPE, clients.options())));
+        assertThat(answered).containsExactlyInAnyOrder(0, 1, 2);
     }
 
     @Test
