@@ -39,7 +39,8 @@ public final class CapacityPage {
                 .text(" Workload " + record.workload() + ", objectives " + String.join(" and ", record.objectives())
                         + ", steps of " + Figures.number(record.stepSeconds()) + " s, at most " + record.concurrency()
                         + " requests in flight"
-                        + (cpus == null ? "." : ", each node capped at " + Figures.number(cpus) + " cores."))
+                        + (cpus == null ? "" : ", each node capped at " + Figures.number(cpus) + " cores")
+                        + (record.steadyCpus() ? " at this machine's best speed." : "."))
                 .close();
         for (Scenario scenario : record.scenarios()) {
             List<String> lines = record.summary(scenario);

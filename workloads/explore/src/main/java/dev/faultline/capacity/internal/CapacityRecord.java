@@ -4,6 +4,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.run.Test;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +23,12 @@ public record CapacityRecord(
         List<String> objectives,
         @Nullable Double atLeast,
         @Nullable Double cpus,
+        boolean steadyCpus,
         double stepSeconds,
         int concurrency,
         String command,
         List<Scenario> scenarios) {
+    private static final int SPEED_RANGE_MAX = 10;
 
     public CapacityRecord {
         objectives = List.copyOf(objectives);
@@ -46,6 +50,7 @@ public record CapacityRecord(
                 settings.objectives().stream().map(Object::toString).toList(),
                 settings.atLeast(),
                 settings.cpus(),
+                settings.steadyCpus(),
                 (double) settings.step().toMillis() / 1000,
                 test.shape().clients(),
                 command,
@@ -64,6 +69,15 @@ public record CapacityRecord(
                         case "invalid" -> "it does not reach the required " + required;
                         default -> "the steps do not show whether it reaches the required " + required;
                     });
+        }
+        LongSummaryStatistics speed = capacity.steps().stream()
+                .map(step -> step.cpu().speedPercent())
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .summaryStatistics();
+        if (cpus != null && !steadyCpus && speed.getCount() > 0 && speed.getMax() - speed.getMin() > SPEED_RANGE_MAX) {
+            lines.add("this machine ran at " + speed.getMin() + " to " + speed.getMax()
+                    + " % of its best speed, so a repeat may differ; --steady-cpus makes up for that");
         }
         if (!scenario.historyVerdict().equals("valid")) {
             lines.add("the history is " + scenario.historyVerdict() + ": " + scenario.historySentence());

@@ -55,7 +55,8 @@ record CpuCounters(Map<String, Map<String, Long>> places) {
                 }
             }
         }
-        return new CpuUse(machine, busiest, most);
+        long speed = counter("", "speed");
+        return new CpuUse(machine, busiest, most, speed < 0 ? null : speed);
     }
 
     private long growth(CpuCounters earlier, String place, String name) {

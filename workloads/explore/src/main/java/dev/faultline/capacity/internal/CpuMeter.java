@@ -46,8 +46,10 @@ final class CpuMeter implements CpuCounters.Source, AutoCloseable {
     private record Container(String name, Shell.Session shell, BlockingQueue<String> lines) {}
 
     private final List<Container> containers = new ArrayList<>();
+    private final MachineSpeed speed;
 
-    CpuMeter(List<Node> nodes, Topology topology) {
+    CpuMeter(List<Node> nodes, Topology topology, MachineSpeed speed) {
+        this.speed = speed;
         for (Node node : nodes) {
             BlockingQueue<String> lines = new LinkedBlockingQueue<>();
             Shell.Session shell = node.shell().open(List.of("sh", "-c", SCRIPT), lines::add);
@@ -62,7 +64,9 @@ final class CpuMeter implements CpuCounters.Source, AutoCloseable {
             container.lines().clear();
             container.shell().send("read");
         }
-        Map<String, Map<String, Long>> places = new TreeMap<>(Map.of("", CpuCounters.parse(ofThisMachine())));
+        Map<String, Long> machine = CpuCounters.parse(ofThisMachine());
+        speed.percent().ifPresent(percent -> machine.put("speed", Math.round(percent)));
+        Map<String, Map<String, Long>> places = new TreeMap<>(Map.of("", machine));
         for (Container container : containers) {
             String line = container.lines().poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (line != null) {

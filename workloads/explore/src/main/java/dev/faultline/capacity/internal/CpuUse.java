@@ -8,10 +8,14 @@ import org.jspecify.annotations.Nullable;
  * @param machinePercent of all cores; null where the machine does not report it
  * @param container the container that used the largest share of its CPU limit; null if none has a limit
  * @param containerPercent that share
+ * @param speedPercent the speed of this machine's cores against their best; null if it could not be measured
  */
 public record CpuUse(
-        @Nullable Double machinePercent, @Nullable String container, double containerPercent) {
-    static final CpuUse UNKNOWN = new CpuUse(null, null, 0);
+        @Nullable Double machinePercent,
+        @Nullable String container,
+        double containerPercent,
+        @Nullable Long speedPercent) {
+    static final CpuUse UNKNOWN = new CpuUse(null, null, 0, null);
 
     private static final double BUSY_PERCENT = 85;
     private static final double SATURATED_PERCENT = 95;

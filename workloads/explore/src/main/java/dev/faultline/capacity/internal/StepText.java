@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class StepText {
     /** The names of the {@link #cells}. */
     static final List<String> COLUMNS =
-            List.of("offered/s", "answered/s", "p50", "p99", "success", "machine CPU", "busiest container");
+            List.of("offered/s", "answered/s", "p50", "p99", "success", "machine CPU", "speed", "busiest container");
 
-    private static final String LINE = "  %10s %11s %8s %8s %8s %12s  %-18s %s";
+    private static final String LINE = "  %10s %11s %8s %8s %8s %12s %6s  %-18s %s";
 
     private StepText() {}
 
@@ -40,6 +40,7 @@ public final class StepText {
                 latency(step.p99Millis()),
                 Figures.number(Math.floor(step.successPercent() * 10) / 10) + " %",
                 machine == null ? Figures.DASH : Math.round(machine) + " %",
+                cpu.speedPercent() == null ? Figures.DASH : cpu.speedPercent() + " %",
                 cpu.container() == null
                         ? Figures.DASH
                         : cpu.container() + " " + Math.round(cpu.containerPercent()) + " %");

@@ -46,7 +46,7 @@ class StepCheckTest {
         """)
     void a_miss_counts_against_the_system_only_if_nothing_else_explains_it(
             long late, long latency, double machine, double container, Result result, String reason) {
-        Step step = step("p99<20ms", late, latency, new CpuUse(machine, "app", container));
+        Step step = step("p99<20ms", late, latency, new CpuUse(machine, "app", container, null));
 
         assertThat(step.result()).isEqualTo(result);
         assertThat(step.reason()).startsWith(reason);
@@ -64,7 +64,7 @@ class StepCheckTest {
         CpuCounters before = counters("cpu  100 0 100 700 100 0 0 0 0 0", 1_000_000);
         CpuCounters after = counters("cpu  200 0 150 740 110 0 0 0 0 0", 1_200_000);
 
-        assertThat(after.since(before, 1_000_000_000)).isEqualTo(new CpuUse(75.0, "capped", 80));
+        assertThat(after.since(before, 1_000_000_000)).isEqualTo(new CpuUse(75.0, "capped", 80, null));
     }
 
     private static CpuCounters counters(String machine, long usedMicros) {
