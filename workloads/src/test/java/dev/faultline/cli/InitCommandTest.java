@@ -37,7 +37,8 @@ class InitCommandTest {
     @CsvSource({"etcd, 3, register --faults partition", "minio, 1, probe --faults kill"})
     void the_next_command_is_accepted(String image, int nodes, String options) throws Exception {
         Path file = Files.writeString(
-                folder.resolve("compose.yaml"), "services: {a: {image: %s, scale: %d}}".formatted(image, nodes));
+                folder.resolve("compose.yaml"),
+                "services: {a: {image: %s, scale: %d, command: --discovery-srv a}}".formatted(image, nodes));
 
         Terminal.Ended ended = Terminal.run("init", file.toString());
 

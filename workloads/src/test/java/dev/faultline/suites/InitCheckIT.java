@@ -59,6 +59,45 @@ class InitCheckIT {
         assertThat(ended.code()).isZero();
     }
 
+    /** The entry answers /health itself, and /status only while the server behind it does. */
+    @Test
+    void an_open_path_becomes_one_that_needs_the_services_behind_the_entry() throws IOException {
+        Files.writeString(folder.resolve("web.py"), """
+            import http.server, urllib.request
+            class Handler(http.server.BaseHTTPRequestHandler):
+                def do_GET(self):
+                    if self.path == "/status":
+                        urllib.request.urlopen("http://db:9000/")
+                    self.send_response(200 if self.path in ("/health", "/status") else 404)
+                    self.end_headers()
+            http.server.ThreadingHTTPServer(("", 8000), Handler).serve_forever()
+            """);
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+            name: check
+            services:
+              web: {image: faultline/shop-app, command: [python3, /web.py], volumes: ["./web.py:/web.py:ro", "kept:/kept"]}
+              db:
+                image: faultline/shop-app
+                command: [python3, -m, http.server, "9000"]
+                volumes: ["memory:/memory"]
+                healthcheck: {test: [CMD, grep, "/memory tmpfs", /proc/mounts]}
+            volumes:
+              kept: {external: true}
+              memory: {driver_opts: {type: tmpfs, device: tmpfs, o: size=1m}}
+            x-faultline:
+              client: http://{host}:{port}{path}
+              entry: web
+              groups:
+                web: {port: 8000, calls: [db]}
+                db: {port: 9000}
+            """);
+
+        Terminal.Ended ended = Terminal.run("init", "--check", file.toString());
+
+        assertThat(ended.code()).as("%s", ended).isZero();
+        assertThat(file).content().contains("client: http://{host}:{port}/status\n");
+    }
+
     @Test
     void a_wrong_port_is_shown_beside_the_services_that_work() throws IOException {
         Terminal.Ended ended = check(9001);

@@ -92,6 +92,7 @@ class SecretsTest {
                 "git clone https://0123456789abcdef@host/repo|git clone https://***@host/repo",
                 "jdbc:postgresql://h/db?password=a b&user=me|jdbc:postgresql://h/db?password=***&user=me",
                 "server --requirepass 'a b' --port 1|server --requirepass '***' --port 1",
+                "jdbc:x://h/d?allowPublicKeyRetrieval=true|jdbc:x://h/d?allowPublicKeyRetrieval=true",
                 "server --opts -Dapi.token=t --key --port 1|server --opts -Dapi.token=*** --key --port 1",
                 "OPTS=--secret=s|OPTS=--secret=***",
                 "http://ann@host:8080/a@b?bypass=yes|http://ann@host:8080/a@b?bypass=yes",

@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.clients.Login;
+import dev.faultline.compose.internal.init.OpenPath;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.secret.Secret;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ record ClientUrl(@Nullable Object client, Login login) {
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
     static ClientUrl of(Setting section, FileSecrets secrets) {
-        Object client = section.need("client").plain();
+        Object client = OpenPath.filled(section.need("client").plain(), section.need("client"));
         Login given = LoginSettings.of(section, secrets);
         Matcher before = BEFORE_PASSWORD.matcher(client instanceof String text ? text : "");
         if (given.password().isPresent() || !before.find()) {

@@ -35,7 +35,7 @@ class DraftTest {
               etcd2: *etcd
             """);
 
-        assertThat(section.replaceAll("(?m)^ *# Guess: .*\n.*|.*#.*", "")
+        assertThat(section.replaceAll("(?m)^ *# (?:Guess|To do): .*\n.*|.*#.*", "")
                         .lines()
                         .map(String::strip))
                 .filteredOn(line -> line.contains(": "))

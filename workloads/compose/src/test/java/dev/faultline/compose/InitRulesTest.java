@@ -127,6 +127,20 @@ class InitRulesTest {
         a service with its database's name | mongoService: {image: a/mongo-service, expose: [80], depends_on: [db]}, db: {image: mongo} \
           | entry: mongoService
         an image that ignores a variable | z: {image: wurstmeister/zookeeper, environment: [ZOO_PORT=2182]} | port: 2181
+        servers that nothing connects | master: {image: mariadb}, slave: {image: mariadb, depends_on: [master]} \
+          | # To do: nothing in the files makes the servers of mariadb replicate.
+        brokers that nothing connects | q1: {image: rabbitmq}, q2: {image: rabbitmq} | # To do: nothing in the files
+        servers that connect themselves | a: {image: redis}, b: {image: redis, command: --replicaof a 6379} | # Guess: once is not needed
+        a user that only the primary has | a: {image: mariadb, environment: [MYSQL_DATABASE=d, MYSQL_USER=u, MYSQL_ROOT_PASSWORD=r]}, \
+          b: {image: mariadb, depends_on: [a]} | d?user=root&password=r
+        a password in a build argument | r: {build: {context: redis, args: {PASS: pw}}} | redis://:pw@{host}
+        a peer port for each node | es1: {image: elasticsearch, environment: [transport.port=9301]}, es2: {image: elasticsearch} \
+          | peer-ports: [9301, 9300]
+        a login for NATS | n: {image: nats, volumes: ['./n.conf:/n.conf']} | user: me password: {file: 'n.conf'
+        PgBouncer's database | p: {image: pgbouncer, environment: [DB_NAME=shop]}, db: {image: postgres} | {port}/shop?
+        Consul's agents | s: {image: consul, command: agent -server}, a: {image: consul, command: agent -join s -config-dir /c} | calls: [s]
+        a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
+        a database that the program never names | api: {build: web, ports: [8000]}, mq: {image: rabbitmq} | without faults: mq.
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
@@ -134,6 +148,10 @@ class InitRulesTest {
         write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
         write("web/Dockerfile", "FROM python\nEXPOSE 8000\n");
         write("web/main.py", "get('http://books:81')\nget('http://users:82')\n");
+        write("redis/Dockerfile", "FROM redis\nARG PASS\nRUN echo \"requirepass '$PASS'\" >> /r.conf\n");
+        write(
+                "n.conf",
+                "cluster {\nauthorization {user: peer, password: no}\n}\nauthorization {user: me, password: pw}\n");
         write("setup.js", "rs.initiate()\n");
         write("db/dockerfile", "FROM postgres\nENV POSTGRES_PASSWORD=pw\n");
         write(

@@ -200,6 +200,10 @@ final class Containers {
 
     /** The engine's name of a volume of this cluster, which is made when it is not there yet. */
     String volume(String name) {
+        return volume(name, Map.of());
+    }
+
+    String volume(String name, Map<String, String> options) {
         synchronized (volumes) {
             for (Resource volume : volumes) {
                 if (volume.name().equals(name)) {
@@ -208,7 +212,11 @@ final class Containers {
             }
             // A volume that replaces a removed one gets a new name, so that nobody takes it for filled.
             String full = prefix + "-" + name + (wipes == 0 ? "" : "." + wipes);
-            client.createVolumeCmd().withName(full).withLabels(labels).exec();
+            client.createVolumeCmd()
+                    .withName(full)
+                    .withLabels(labels)
+                    .withDriverOpts(options)
+                    .exec();
             volumes.add(new Resource(full, name));
             return full;
         }

@@ -243,6 +243,11 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
     }
 
     @Override
+    public String volume(String name, Map<String, String> options) {
+        return containers.volume(name, options);
+    }
+
+    @Override
     public synchronized Node addNode() {
         Optional<Node> retired =
                 spares.stream().filter(spare -> !nodes.contains(spare)).findFirst();

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -189,4 +190,12 @@ public interface Guests {
 
     /** The engine's name of a volume that containers of this cluster share; made when first asked for, gone with the cluster. */
     String volume(String name);
+
+    /** The same, with options for the engine's local driver. */
+    default String volume(String name, Map<String, String> options) {
+        if (options.isEmpty()) {
+            return volume(name);
+        }
+        throw new UnsupportedOperationException("this cluster cannot create a volume with options");
+    }
 }

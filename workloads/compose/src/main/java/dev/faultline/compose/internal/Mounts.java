@@ -121,8 +121,8 @@ public final class Mounts {
     /** @param owner the node whose container it is; empty beside the nodes */
     void apply(HostConfig host, Cluster cluster, String owner) {
         List<Mount> all = new ArrayList<>(fixed);
-        inVolumes.forEach(point ->
-                all.add(volume(point).withSource(Guests.of(cluster).volume(declared.name(point, owner)))));
+        inVolumes.forEach(point -> all.add(volume(point)
+                .withSource(Guests.of(cluster).volume(declared.name(point, owner), declared.memoryOptions(point)))));
         if (!all.isEmpty()) {
             host.withMounts(all);
         }

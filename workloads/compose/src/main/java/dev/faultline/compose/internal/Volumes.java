@@ -82,11 +82,30 @@ public final class Volumes {
     public MountPoint mounted(Setting volume) {
         MountPoint point = MountPoint.of(volume);
         return point.kind().equals("volume") && !point.source().isEmpty()
-                ? device(point).map(folder -> point.from(folder)).orElse(point)
+                ? options(point)
+                        .flatMap(Volumes::device)
+                        .map(folder -> point.from(folder))
+                        .orElse(point)
                 : point;
     }
 
-    private Optional<String> device(MountPoint point) {
+    /** The driver's options for a volume in memory; empty for any other volume. */
+    Map<String, String> memoryOptions(MountPoint point) {
+        return Optional.of(point)
+                .filter(named -> named.kind().equals("volume"))
+                .flatMap(this::options)
+                .map(options -> Map.of(
+                        "type",
+                        "tmpfs",
+                        "device",
+                        "tmpfs",
+                        "o",
+                        options.get("o", Setting::text).orElse("rw")))
+                .orElse(Map.of());
+    }
+
+    /** An external volume is replaced by an empty one like any other, so that a run never touches the user's data. */
+    private Optional<Setting> options(MountPoint point) {
         Setting declared = top.get("volumes").stream()
                 .flatMap(all -> all.entries().stream())
                 .filter(volume -> volume.name().equals(point.source()))
@@ -96,21 +115,19 @@ public final class Volumes {
         if (declared.isEmpty()) {
             return Optional.empty();
         }
-        declared.get("external", Setting::yes).filter(external -> external).ifPresent(external -> {
-            throw declared.need("external")
-                    .wrong("is not supported: each run creates its own volumes and"
-                            + " deletes them afterwards, so remove this setting");
-        });
         declared.allow(List.of("name", "driver", "labels", "external", "driver_opts"));
         declared.get("driver", driver -> driver.oneOf("local"));
-        return declared.get("driver_opts").map(Volumes::device);
+        return declared.get("driver_opts");
     }
 
-    private static String device(Setting options) {
+    private static Optional<String> device(Setting options) {
         options.allow(List.of("type", "o", "device"));
-        if (!options.get("o", Setting::text).orElse("").contains("bind")) {
-            throw options.wrong("only bind mounts are supported: o must be bind");
+        if (options.get("o", Setting::text).orElse("").contains("bind")) {
+            return Optional.of(options.need("device").path().toString());
         }
-        return options.need("device").path().toString();
+        if (!options.get("type", Setting::text).orElse("").equals("tmpfs")) {
+            throw options.wrong("o must be bind, or type must be tmpfs");
+        }
+        return Optional.empty();
     }
 }

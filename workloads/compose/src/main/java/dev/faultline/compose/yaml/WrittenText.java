@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.UnaryOperator;
 
 /**
  * Text files as people save them: in UTF-8, or in UTF-16 as Windows shells write what they redirect; with a mark at the start or without.
@@ -51,6 +52,16 @@ public final class WrittenText {
     public static void append(Path file, String name, String text) {
         try {
             Files.write(file, text.getBytes(charset(Files.readAllBytes(file))), StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(name + ": cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** Changes the text of a file, and keeps its encoding. */
+    public static void edit(Path file, String name, UnaryOperator<String> change) {
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            Files.writeString(file, change.apply(new String(bytes, charset(bytes))), charset(bytes));
         } catch (IOException e) {
             throw new IllegalArgumentException(name + ": cannot be written: " + e.getMessage(), e);
         }

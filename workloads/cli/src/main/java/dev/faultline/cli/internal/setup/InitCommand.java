@@ -4,6 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.Section;
+import dev.faultline.compose.internal.init.OpenPath;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -120,6 +122,13 @@ public final class InitCommand implements Callable<Integer> {
             write();
         }
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
+        if (OpenPath.isIn(file)) {
+            PathSearch search = new PathSearch(file);
+            int code = new StackCheck(classPath, search.system("/"), services).execute(Optional.of(search));
+            if (code != ExitCode.VALID) {
+                return code;
+            }
+        }
         SystemUnderTest system = classPath.system(file.toAbsolutePath().toString());
         StackCheck stack = new StackCheck(classPath, system, services);
         int code = stack.execute();

@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code init --check}: a run of a few seconds without faults, which is not stored and ends with a report on each service. */
@@ -83,6 +84,11 @@ final class StackCheck {
 
     /** Returns 0 if everything answered, and 1 otherwise. */
     int execute() throws InterruptedException {
+        return execute(Optional.empty());
+    }
+
+    /** With a search, it reports on the services only if they do not start, and returns 0 if a path was found. */
+    int execute(Optional<PathSearch> search) throws InterruptedException {
         Provider provider = source.ready(test.system().image(test.options()), console);
         try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
             RunFolder folder = new RunFolder(temporary.path());
@@ -91,13 +97,15 @@ final class StackCheck {
             runner.beforeTearDown(cluster -> {
                 if (!Interrupted.isEnding()) {
                     report.inspect(cluster);
+                    search.filter(any -> report.passed()).ifPresent(paths -> paths.search(test.system(), cluster));
                 }
             });
-            return Interrupted.awaited(runner::stop, () -> check(runner, folder, report));
+            return Interrupted.awaited(runner::stop, () -> check(runner, folder, report, search));
         }
     }
 
-    private int check(Runner runner, RunFolder folder, StackReport report) throws InterruptedException {
+    private int check(Runner runner, RunFolder folder, StackReport report, Optional<PathSearch> search)
+            throws InterruptedException {
         try {
             runner.run();
         } catch (RuntimeException e) {
@@ -110,6 +118,10 @@ final class StackCheck {
         }
         if (Interrupted.isEnding()) {
             return ExitCode.UNKNOWN;
+        }
+        if (search.isPresent() && report.passed()) {
+            console.line(search.get().settle());
+            return search.get().isSettled() ? ExitCode.VALID : ExitCode.INVALID;
         }
         if (Files.exists(folder.history())) {
             try {

@@ -2,6 +2,7 @@ package dev.faultline.compose.internal.init;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Works out which tiers call which. Addresses in a service's settings count before {@code depends_on}. */
@@ -97,8 +98,12 @@ record Calls(List<Tier> all, List<Clues> services) {
         }
     }
 
-    /** A gateway often finds the other applications through a registry, or has their addresses in its code. */
+    /** A gateway finds the other applications through a registry. If its routes or settings name some, it calls only those. */
     private void completeGateway(Tier gateway) {
+        String code = gateway.first().code().toLowerCase(Locale.ROOT);
+        boolean routed = code.isEmpty()
+                ? gateway.calls.stream().anyMatch(called -> called.isApplication() && !called.isRegistry())
+                : code.contains("lb://") && !Location.discovers(gateway.first().program());
         uncalled(all).stream()
                 .filter(other -> other.isApplication()
                         && !other.isStatic()
@@ -109,28 +114,24 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .filter(other -> !other.name().matches("(?i).*(?:client|frontend)"))
                 .filter(other -> !other.name().matches("(?i).*(?:worker|consumer).*")
                         || !other.first().service().ports().isEmpty())
+                .filter(other -> !routed
+                        || other.isRegistry()
+                        || other.first().registeredNames().anyMatch(name -> code.contains("lb://" + name)))
                 .forEach(gateway::assumeCall);
     }
 
-    /** An application may have the address of a database in its code. */
+    /** The address of a database may be in a form that is not recognized, but the program then names the product. */
     private void completeApplication(Tier tier, List<Tier> unused) {
-        boolean balanced = all.stream().anyMatch(caller -> caller.isBalancer() && caller.calls.contains(tier));
-        if (!(tier.first().isBuilt() || balanced || Product.isOwnProgram(tier.first()))
-                || tier.isStatic()
-                || tier.calls.stream().anyMatch(called -> called.isApplication() && !called.mayBeStore())) {
-            return;
-        }
-        boolean hasNone = tier.calls.isEmpty();
+        String code = tier.first().code().toLowerCase(Locale.ROOT);
+        boolean only = all.stream()
+                        .filter(other -> !other.mayBeStore() && !other.isBalancer())
+                        .count()
+                == 1;
         unused.stream()
-                .filter(store -> hasNone || !isUsedByTool(store))
-                .filter(store -> hasNone || tier.reach().stream().noneMatch(used -> used.product.equals(store.product)))
+                .filter(store -> !tier.isStatic() && tier.calls.stream().noneMatch(Tier::isStore))
+                .filter(store -> code.isEmpty()
+                        ? only && unused.size() == 1 && Product.isOwnProgram(tier.first())
+                        : code.contains(store.product.map(Product::word).orElse(store.name())))
                 .forEach(tier::assumeCall);
-    }
-
-    private boolean isUsedByTool(Tier store) {
-        return services.stream()
-                .filter(service -> all.stream().noneMatch(tier -> tier.members.contains(service)))
-                .filter(service -> !service.image().equals(store.first().image()))
-                .anyMatch(service -> store.members.stream().anyMatch(service::refersTo));
     }
 }

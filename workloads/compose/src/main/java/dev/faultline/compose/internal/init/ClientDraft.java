@@ -2,7 +2,6 @@ package dev.faultline.compose.internal.init;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Writes the setting {@code client}, with its login and options. */
 record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
@@ -10,9 +9,6 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private static final String PROBE_ONLY =
             "A URL serves only the workload probe, which checks no data. To check data, declare your requests.";
     private static final Pattern GRPC = Pattern.compile("(?s)\\A(?=.*grpc_pass)(?!.*proxy_pass)");
-    private static final Pattern HEALTH_PATH =
-            Pattern.compile("(?m)(?:httpchk (?:GET |HEAD )?|http-check send .{0,40}uri "
-                    + "|^health .*http://(?:localhost|127.0.0.1)(?::\\d+)?)(/[\\w/.-]*)");
 
     void write() {
         Tier served = guess.served();
@@ -24,20 +20,31 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
                     served,
                     served.matches("tls-when") || isSecure() ? known.get().replace("http:", "https:") : known.get());
         } else if (!served.isStore() && speaksHttp()) {
-            boolean secure = isSecure();
-            if (secure) {
-                lines.comment(
-                        "To do: add the setting tls, with the server's name and the certificate of its authority.");
-            }
-            lines.comment(PROBE_ONLY);
-            lines.guessed(
-                    "client",
-                    (secure ? "https" : "http") + "://{host}:{port}" + healthPath(served),
-                    "a GET succeeds while the system works. Set a path that uses the database.");
+            addProbe();
         } else {
             askForProgram(
                     "a command as a list of strings, or a URL for a built-in client, such as redis://{host}:{port}.");
         }
+    }
+
+    private void addProbe() {
+        if (isSecure()) {
+            lines.comment("To do: add the setting tls, with the server's name and the certificate of its authority.");
+        }
+        lines.comment(PROBE_ONLY);
+        Optional<Probe> probe = Probe.of(guess);
+        if (probe.isEmpty()) {
+            lines.warn(OpenPath.TO_DO);
+        }
+        String server = (isSecure() ? "https" : "http") + "://{host}:{port}";
+        String path = probe.map(Probe::path).orElse(OpenPath.PLACEHOLDER);
+        String host = probe.map(Probe::host).orElseGet(() -> Probe.host(guess));
+        lines.guessed(
+                "client",
+                host.isEmpty()
+                        ? server + path
+                        : "{url: \"%s\", probe: \"GET %s\", headers: {Host: %s}}".formatted(server, path, host),
+                probe.map(Probe::evidence).orElse("") + ". Prefer a path that uses the database.");
     }
 
     private void askForProgram(String explanation) {
@@ -84,15 +91,6 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     }
 
     private Optional<Integer> entryPort() {
-        return PortGuess.of(guess.entry().first(), guess.entry(), guess.tiers(), guess.services())
-                .map(PortGuess::number);
-    }
-
-    /** The path that a health check or the balancer requests. */
-    private String healthPath(Tier served) {
-        return Stream.of(served, guess.entry())
-                .flatMap(tier -> tier.first().find(HEALTH_PATH).stream())
-                .findFirst()
-                .orElse("/");
+        return guess.port(guess.entry());
     }
 }

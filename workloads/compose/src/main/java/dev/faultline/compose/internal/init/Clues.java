@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 final class Clues {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w$])(\\d{1,5})\\b");
 
+    private static final Pattern APPLICATION_NAME =
+            Pattern.compile("application(?:\\.|:\\s+)name ?[=:] ?[\"']?([\\w-]+)");
+
     /** What precedes a host name in URLs, lists, variables and the directives of servers. */
     private static final String BEFORE_HOST = "(?://|@|,|\\bserver (?:\\S+ )?|(?:_pass|_proxy|replicaof|slaveof) "
             + "|(?i:host|addr|server|node|seed|source|url|uri|endpoint|broker)\\w{0,20}(?:=|: ))";
@@ -41,6 +44,8 @@ final class Clues {
     private final Pattern hostAndPort;
     private final Pattern addressInCode;
     private final List<Path> files;
+    private final List<Path> sources;
+    private final String program;
     private final String code;
 
     Clues(Service service, Collection<Service> all, Setting top) {
@@ -63,14 +68,20 @@ final class Clues {
         List<String> lines = new ArrayList<>(List.of(
                 "name " + name().toLowerCase(Locale.ROOT), "image " + full, "source " + source, "command " + command));
         at.get("healthcheck").ifPresent(check -> lines.add("health " + check.plain()));
+        dockerfile.arguments("HEALTHCHECK").forEach(check -> lines.add("health " + check));
         service.needs().forEach(need -> lines.add("needs " + need.service()));
         List<Path> own = mounted(at).toList();
-        this.code = Code.in(
+        this.sources = Code.files(
                 codeDirectories(builder, image),
                 all.stream()
                         .flatMap(other -> mounted(other.at()))
                         .filter(path -> !own.contains(path))
                         .toList());
+        this.program = sources.stream()
+                .map(ConfigFiles::read)
+                .flatMap(ConfigFiles::lines)
+                .collect(Collectors.joining("\n"));
+        this.code = Code.relevantLines(sources);
         Stream.of(usedVariables(all), at.get("labels", Program::pairs).orElse(Map.of()))
                 .forEach(pairs -> new TreeMap<>(pairs).forEach((name, value) -> lines.add(name + "=" + value)));
         dockerfile.variables().forEach((name, value) -> lines.add(name + "=" + value));
@@ -243,9 +254,42 @@ final class Clues {
         return files;
     }
 
+    /** The text of its program, without indentation. */
+    String program() {
+        return program;
+    }
+
+    /** The files of its program. */
+    List<Path> sources() {
+        return sources;
+    }
+
+    /**
+     * Where else its program's files might be.
+     *
+     * @param alone whether it is the only application, so that any source code of the project is its own
+     */
+    Stream<List<Path>> otherSources(boolean alone) {
+        Stream<Path> near = alone && !isBuilt() ? Code.near(builder.project().folder()) : Stream.empty();
+        Stream<Path> copied = Dockerfile.context(builder).stream()
+                .flatMap(folder ->
+                        Dockerfile.of(builder).copied().flatMap(name -> ConfigFiles.resolve(folder, name).stream()))
+                .filter(path ->
+                        alone || !builder.project().folder().toAbsolutePath().startsWith(path));
+        return Stream.concat(
+                        Stream.of(Stream.concat(copied, mounted(service.at())).toList()), near.map(List::of))
+                .map(roots -> Code.files(roots, List.of()));
+    }
+
     /** The lines of its program's source code that may have an address or a port. */
     String code() {
         return code;
+    }
+
+    /** The names under which a registry may know it, in lower case. */
+    Stream<String> registeredNames() {
+        Stream<String> declared = APPLICATION_NAME.matcher(program).results().map(match -> match.group(1));
+        return Stream.concat(Stream.of(stem()), declared).map(name -> name.toLowerCase(Locale.ROOT));
     }
 
     boolean hasInCode(Clues other) {

@@ -20,8 +20,8 @@ final class Code {
     private static final int FILES_MAX = 400;
     private static final int DIRECTORIES_MAX = 400;
     private static final int LINE_MAX = 300;
-    private static final Pattern SOURCE =
-            Pattern.compile(".*\\.(?:[cm]?js|ts|py|go|java|kt|scala|cs|rb|php|rs|exs?|properties|ya?ml|toml|json|env)");
+    private static final Pattern SOURCE = Pattern.compile(
+            ".*\\.(?:[cm]?js|ts|py|go|java|kt|scala|cs|rb|php|rs|exs?|properties|ya?ml|toml|json|env|gradle|kts)|pom.xml");
     private static final Pattern SKIPPED = Pattern.compile(
             "(?i)\\.(?!env$).*|node_modules|vendor|target|build|dist|obj"
                     + "|venv|docs?|k8s|kubernetes|helm|(?:.*[-_.])?(?:tests?|spec)(?:[-_.].*)?|.*(?:compose|lock|prometheus).*");
@@ -54,8 +54,10 @@ final class Code {
      *
      * @param foreign what only other services mount
      */
-    static String in(List<Path> roots, List<Path> foreign) {
-        List<Path> files = new ArrayList<>();
+    static List<Path> files(List<Path> roots, List<Path> foreign) {
+        List<Path> files = new ArrayList<>(roots.stream()
+                .filter(root -> SOURCE.matcher(root.toString()).matches() && Files.isRegularFile(root))
+                .toList());
         Deque<Path> directories = new ArrayDeque<>(roots);
         for (int seen = 0; seen < DIRECTORIES_MAX && !directories.isEmpty(); seen++) {
             for (File entry : entries(directories.remove())) {
@@ -74,8 +76,23 @@ final class Code {
                 }
             }
         }
+        return files.stream().limit(FILES_MAX).toList();
+    }
+
+    /** The directories with a Dockerfile in and next to the project's, for an image that is built separately. */
+    static Stream<Path> near(Path project) {
+        Path folder = project.toAbsolutePath().normalize();
+        return Stream.of(
+                        Stream.of(folder),
+                        Stream.of(entries(folder)).map(File::toPath),
+                        Stream.ofNullable(folder.getParent()))
+                .flatMap(folders -> folders)
+                .filter(one -> one.equals(folder) || Files.exists(one.resolve("Dockerfile")));
+    }
+
+    static String relevantLines(List<Path> files) {
         return files.stream()
-                .limit(FILES_MAX)
+                .filter(file -> !file.toString().matches(".*(?:xml|gradle|kts)"))
                 .map(ConfigFiles::read)
                 .flatMap(String::lines)
                 .filter(line ->

@@ -31,13 +31,15 @@ final class ConfigFiles {
     static List<Path> of(Setting service, Setting builder, Setting top, String command) {
         List<Path> files = new ArrayList<>();
         for (MountPoint mount : mounts(service)) {
-            boolean idle = mount.target().matches("(?!.*initdb).*\\.js")
+            boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql)")
                     && !command.contains(mount.target().replaceFirst(".*/", ""));
             if (mount.kind().equals("bind") && !idle) {
                 files.add(mount.path());
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
-                files.addAll(inDirectory(
-                        mount.path(), configures ? 2 : 1, configures ? SETTINGS + "|.*\\.json" : CONFIG, command));
+                String names = mount.target().contains("initdb")
+                        ? ".*\\.(sh|sql|js)"
+                        : configures ? SETTINGS + "|.*\\.json" : CONFIG;
+                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names, command));
             }
         }
         configs(service, top)
@@ -91,7 +93,7 @@ final class ConfigFiles {
     }
 
     private static List<Path> copied(Path source, String command) {
-        return String.valueOf(source.getFileName()).matches(SETTINGS + "|.*\\.sh")
+        return String.valueOf(source.getFileName()).matches(SETTINGS + "|.*\\.(sh|sql)")
                 ? List.of(source)
                 : inDirectory(source, 1, CONFIG, command);
     }
@@ -104,7 +106,8 @@ final class ConfigFiles {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             return files.filter(file -> {
                         String name = String.valueOf(file.getFileName());
-                        return name.matches(names) || (name.matches(".*\\.(sh|js)") && command.contains("/" + name));
+                        return name.matches(names)
+                                || (name.matches(".*\\.(sh|js|sql)") && command.contains("/" + name));
                     })
                     .sorted()
                     .limit(FILES_MAX)

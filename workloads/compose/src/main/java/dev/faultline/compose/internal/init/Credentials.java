@@ -20,39 +20,42 @@ import java.util.stream.Stream;
  * The user, password and database that a service gets through its variables.
  *
  * @param tier the servers; their product may name the variables for a client whose URL takes no login
- * @param login the tier that checks the login: the servers, or a balancer with users of its own
+ * @param entry the tier that clients connect to; a balancer may have users and databases of its own
  * @param inline the variables whose values are in the Compose file, as they are written there
  * @param given all variables of its containers, including those from env files
  */
-record Credentials(Tier tier, Tier login, String service, Map<String, String> inline, Map<String, String> given) {
+record Credentials(Tier tier, Tier entry, String service, Map<String, String> inline, Map<String, String> given) {
 
     /** Stands for a password in a configuration that is itself the value of a variable. */
     private static final String EMBEDDED = "";
 
     private static final Pattern OF_REDIS =
             Pattern.compile("--requirepass\\s+(?:\"([^\"]+)\"|'([^']+)'|((?:\\$\\{[^}]*}|[^\\s\"'])++))");
-    private static final Pattern LOGIN =
-            Pattern.compile("requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|keyFile|authorization(?:: enabled| ?\\{)");
+    private static final Pattern LOGIN = Pattern.compile(
+            "requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|--pass |keyFile|authorization(?:: enabled| ?\\{)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+).*");
     private static final Pattern OF_ADMINISTRATOR =
             Pattern.compile("(?!.*REPL)(?:\\w+_)?(?:SU|SUPER_?USER|POSTGRES|PG)_?(?:PASS|PASSWD|PASSWORD|PWD)");
+    private static final Pattern MARIADB_USER = Pattern.compile("(?m)^(?:MARIADB|MYSQL)_USER=");
     private static final Pattern NO_LOGIN = Pattern.compile("(?i)ALLOW_EMPTY|AUTH_METHOD=trust");
 
     /** @param source the text of the file that gets the section; a value from another file must not be copied to it */
     static Credentials of(Tier tier, Tier entry, Setting written, String source) {
-        Tier login = entry.matches("user-from") ? entry : tier;
         String client = tier.setting("client").orElse("");
         return Stream.concat(Stream.of(tier.primary()), tier.members.stream())
-                .map(member -> of(tier, login, member.service(), written, source))
+                .map(member -> of(tier, entry, member.service(), written, source))
                 .max(Comparator.comparing(
                         found -> found.passwordVariable(client).isPresent()))
                 .orElseThrow();
     }
 
-    private static Credentials of(Tier tier, Tier login, Service service, Setting written, String source) {
+    private static Credentials of(Tier tier, Tier entry, Service service, Setting written, String source) {
         Setting found = written.need("services").need(service.name());
-        Map<String, String> inline =
-                new HashMap<>(found.get("environment", Program::pairs).orElse(Map.of()));
+        Map<String, String> inline = new HashMap<>(found.get("build")
+                .filter(Setting::hasEntries)
+                .flatMap(build -> build.get("args", Program::pairs))
+                .orElse(Map.of()));
+        inline.putAll(found.get("environment", Program::pairs).orElse(Map.of()));
         inline.values().removeIf(value -> value.isEmpty() || !source.contains(value));
         List<String> words = found.get("command", Setting::texts).orElse(List.of());
         int option = words.indexOf("--requirepass");
@@ -71,7 +74,7 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
                 .filter(source::contains)
                 .findFirst()
                 .ifPresent(value -> inline.put(EMBEDDED, value));
-        return new Credentials(tier, login, service.name(), inline, Environment.variables(service.at()));
+        return new Credentials(tier, entry, service.name(), inline, Environment.variables(service.at()));
     }
 
     /** Fills them into a product's client URL, as it is to stand in the file. */
@@ -81,7 +84,8 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
                 .or(() -> value("POSTGRES_USER", "POSTGRESQL_USERNAME"))
                 .map(Credentials::encoded)
                 .orElse("postgres");
-        String database = value("POSTGRES_DB", "POSTGRESQL_DATABASE")
+        String database = entry.find("database-from")
+                .or(() -> value("POSTGRES_DB", "POSTGRESQL_DATABASE"))
                 .map(Credentials::encoded)
                 .orElse(superuser().isPresent() ? "postgres" : user);
         // The MariaDB driver does not decode its URL.
@@ -96,20 +100,24 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
                 .replace("{database}", postgres));
     }
 
+    /** The tier that checks the login. */
+    private Tier login() {
+        return entry.matches("user-from") ? entry : tier;
+    }
+
     private Optional<String> superuser() {
         return value("PATRONI_SUPERUSER_USERNAME").or(this::configuredUser);
     }
 
     private Optional<String> configuredUser() {
-        return login.patterns("user-from")
-                .flatMap(from -> login.primary().find(from).stream())
-                .findFirst();
+        return login().find("user-from");
     }
 
     /** The value of the setting {@code user}, for a client whose URL takes no login. */
     Optional<String> user(String client) {
         return reference(client)
                 .flatMap(name -> value(tier.words("user-variables").toArray(String[]::new))
+                        .or(() -> configuredUser().filter(any -> isBesideUrl()))
                         .or(() -> tier.setting("user")))
                 .map(Credentials::quoted);
     }
@@ -125,11 +133,7 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
     /** A reference to a password in a configuration file or in the Dockerfile. */
     private Optional<String> inFile(String client) {
         Path project = tier.primary().service().at().project().folder().toAbsolutePath();
-        Stream<Configured> built = tier.primary().dockerfile().stream()
-                .flatMap(file -> passwordVariables(client).stream()
-                        .flatMap(name ->
-                                find(file, Pattern.compile("(?m)^[^#\\n]*\\b" + name + "[= ][\"']?([^\\s\"']+)"))));
-        return Stream.concat(configured(), built)
+        return configured(client)
                 .filter(found -> !found.value().matches("[${<].*"))
                 .map(found -> "{file: "
                         + inQuotes(project.relativize(found.file().toAbsolutePath())
@@ -140,9 +144,17 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
 
     private record Configured(Path file, Pattern pattern, String value) {}
 
-    private Stream<Configured> configured() {
-        return login.primary().files().stream()
-                .flatMap(file -> login.patterns("password-from").flatMap(pattern -> find(file, pattern)));
+    private Stream<Configured> configured(String client) {
+        Clues server = login().primary();
+        Stream<Configured> built = server.dockerfile().stream()
+                .flatMap(file -> passwordVariables(client).stream()
+                        .flatMap(name ->
+                                find(file, Pattern.compile("(?m)^[^#\\n]*\\b" + name + "[= ][\"']?([^\\s\"']+)"))));
+        return Stream.concat(
+                login().patterns("password-from")
+                        .flatMap(pattern -> Stream.concat(server.files().stream(), server.dockerfile().stream())
+                                .flatMap(file -> find(file, pattern))),
+                built);
     }
 
     private static Stream<Configured> find(Path file, Pattern pattern) {
@@ -166,7 +178,7 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
     }
 
     private Optional<String> passwordVariable(String client) {
-        Stream<String> filledIn = configured()
+        Stream<String> filledIn = configured(client)
                 .flatMap(found -> VARIABLE.matcher(found.value()).results())
                 .map(match -> match.group(1));
         Stream<String> likely = given.keySet().stream()
@@ -185,7 +197,7 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
     }
 
     private List<String> passwordVariables(String client) {
-        if (!login.equals(tier)) {
+        if (!login().equals(tier)) {
             return List.of();
         }
         if (client.contains("{login}")) {
@@ -205,9 +217,13 @@ record Credentials(Tier tier, Tier login, String service, Map<String, String> in
                 : tier.words("password-variables");
     }
 
-    /** The image's user has rights on the image's database only: without both, root logs in. */
+    /** The image's user has rights on the image's database only, and exists only on the servers that have its variables. */
     private Optional<String> mariaDbUser() {
-        return value("MARIADB_DATABASE", "MYSQL_DATABASE").flatMap(there -> value("MARIADB_USER", "MYSQL_USER"));
+        boolean everywhere = tier.members.stream().allMatch(member -> member.says(MARIADB_USER))
+                || value("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD").isEmpty();
+        return value("MARIADB_DATABASE", "MYSQL_DATABASE")
+                .filter(any -> everywhere)
+                .flatMap(there -> value("MARIADB_USER", "MYSQL_USER"));
     }
 
     private Optional<String> value(String... names) {

@@ -3,9 +3,11 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -227,14 +229,28 @@ public final class Draft {
         });
         if (guess.setupSteps().isEmpty()) {
             guess.tiers().stream()
-                    .filter(tier -> tier.matches("setup-when"))
-                    .flatMap(tier -> tier.setting("setup").stream()
-                            .map(step -> guess.mentions(tier.words("set-up-with"))
-                                    ? "Guess: once is not needed, because a service already " + step
-                                    : "To do: add the setting once, with a command that " + step))
-                    .findFirst()
+                    .flatMap(tier -> setupComment(tier).stream())
+                    .min(Comparator.comparing(comment -> comment.startsWith("Guess")))
                     .ifPresent(lines::comment);
         }
+    }
+
+    /** Several servers of any product get a comment, so that a missing step never goes unnoticed. */
+    private Optional<String> setupComment(Tier tier) {
+        if (tier.matches("setup-when")) {
+            return tier.setting("setup")
+                    .map(step -> guess.mentions(tier.words("set-up-with"))
+                            ? "Guess: once is not needed, because a service already " + step
+                            : "To do: add the setting once, with a command that " + step);
+        }
+        if (!tier.isStore() || tier.containers() == 1) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                guess.isJoined(tier)
+                        ? "Guess: once is not needed, because the servers join each other when they start."
+                        : "To do: nothing in the files makes the servers of " + name(tier)
+                                + " replicate. Configure that, or add the setting once with a command that does.");
     }
 
     private static String list(Stream<String> words) {

@@ -22,6 +22,9 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     private static final Pattern OWN_PROGRAM =
             Pattern.compile("(?m)^(?:image [^/\\n]*$|SPRING_DATA|ASPNETCORE_|NODE_ENV=|RAILS_ENV=|DJANGO_|FLASK_)");
 
+    private static final Pattern JOINS =
+            Pattern.compile("(?i)join|seed|discovery|peer|cluster|quorum|raft|\\{\\d+\\.\\.\\.");
+
     static Guess of(List<Clues> services) {
         List<Clues> running =
                 services.stream().filter(one -> one.service().replicas() > 0).toList();
@@ -115,6 +118,10 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return tiers.get(0);
     }
 
+    Optional<Integer> port(Tier tier) {
+        return PortGuess.of(tier.first(), tier, tiers, services).map(PortGuess::number);
+    }
+
     /** The tier whose protocol clients speak: the entry, or what the entry forwards to. */
     Tier served() {
         return entry().reach().stream()
@@ -154,6 +161,18 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return services.stream()
                 .map(service -> service.text().toLowerCase(Locale.ROOT))
                 .anyMatch(text -> words.stream().anyMatch(word -> text.contains(word.toLowerCase(Locale.ROOT))));
+    }
+
+    /** Whether the servers of a tier become one system without a manual step, or are independent by design. */
+    boolean isJoined(Tier tier) {
+        if (!tier.calls.isEmpty()
+                || (tier.setting("quorum").isPresent() && tier.words("calls").isEmpty())) {
+            return true;
+        }
+        return tier.words("joins-with").isEmpty()
+                ? tier.relatesTo(tier, Clues::hasAddressOf)
+                        || tier.members.stream().anyMatch(one -> one.says(JOINS))
+                : mentions(tier.words("joins-with")) || mentions(tier.words("votes-with"));
     }
 
     boolean isSharded(Tier tier) {

@@ -85,7 +85,7 @@ record PortGuess(int number, boolean doubtful) {
                         .toList();
     }
 
-    /** Whether settings name this port and no other. A published port alone counts only if it is a product's usual one. */
+    /** Whether settings name this port and no other, and the service publishes it or a balancer forwards to it. */
     boolean isStated(Clues service, Tier tier, List<Tier> all) {
         Stream<Integer> set = tier.patterns("port-from").flatMap(pattern -> service.portsAt(pattern).stream());
         Stream<Integer> dialed = all.stream()
@@ -99,9 +99,9 @@ record PortGuess(int number, boolean doubtful) {
                 .distinct()
                 .toList();
         List<Integer> published = service.service().ports();
-        return found.isEmpty()
-                ? tier.isStore() && published.equals(List.of(number))
-                : found.equals(List.of(number)) && (published.isEmpty() || published.contains(number));
+        boolean balanced = all.stream()
+                .anyMatch(caller -> caller.calls.contains(tier) && Routes.forwardsTo(caller.first(), service));
+        return found.equals(List.of(number)) && (published.contains(number) || (published.isEmpty() && balanced));
     }
 
     /** Prefers the port of the product behind a balancer, then its own usual port, then a common port for HTTP. */

@@ -32,6 +32,8 @@ record Product(String word, Map<String, String> settings) {
             "leader-port-from",
             "cluster-from",
             "user-from",
+            "database-from",
+            "data-from",
             "password-from",
             "tls-when",
             "caveat-when",
@@ -54,6 +56,8 @@ record Product(String word, Map<String, String> settings) {
             "setup",
             "set-up-with",
             "votes-with",
+            "joins-with",
+            "data",
             "fails-over-with",
             "sharded-with");
     private static final List<String> SETTINGS =

@@ -70,6 +70,15 @@ final class Routes {
                 .toList();
     }
 
+    /** The servers or front ends of its configuration that listen on this port. */
+    static List<String> sections(Clues balancer, int port) {
+        return SECTION.splitAsStream(balancer.text())
+                .filter(section -> Clues.ports(LISTENS, section).contains(port)
+                        || (section.startsWith("server")
+                                && !LISTENS.matcher(section).find()))
+                .toList();
+    }
+
     private static Stream<String> groups(Pattern pattern, String text) {
         return pattern.matcher(text).results().map((MatchResult match) -> match.group(1));
     }

@@ -244,7 +244,7 @@ final class Tier {
 
     /** Whether it is a service registry or a configuration server, whose files have the addresses of all others. */
     boolean isRegistry() {
-        return isApplication() && name().matches("(?i).*(?:eureka|discovery|config).*");
+        return isApplication() && name().matches("(?i).*(?:eureka|discovery|config|service.?regist).*");
     }
 
     /** A gateway calls the services behind it, even if they wait for it. Only what stands in front calls it. */
@@ -346,6 +346,13 @@ final class Tier {
         return patterns(key).anyMatch(pattern -> members.stream().anyMatch(member -> member.says(pattern)));
     }
 
+    /** The first group of the first match of this setting of the product, in the settings of the primary. */
+    Optional<String> find(String key) {
+        return patterns(key)
+                .flatMap(pattern -> primary().find(pattern).stream())
+                .findFirst();
+    }
+
     boolean allMatch(String key) {
         return members.stream().allMatch(member -> patterns(key).anyMatch(member::says));
     }
@@ -372,13 +379,17 @@ final class Tier {
                         > 1;
     }
 
-    /** The directory in which all members keep data, if there is only one, or only one with the product's name. */
+    /** The mount of all members that has the product's data directory. If that is unknown, a single likely mount. */
     Optional<String> data() {
         List<String> common = new ArrayList<>(folders(first()));
         members.forEach(member -> common.retainAll(folders(member)));
+        List<String> known = find("data-from").map(List::of).orElse(words("data"));
+        common.removeIf(folder -> (known.isEmpty() || first().fullImage().contains("bitnami"))
+                ? !DATA.matcher(folder).matches() || NO_DATA.matcher(folder).matches()
+                : known.stream().noneMatch(directory -> (directory + "/").startsWith(folder + "/")));
         if (common.size() > 1) {
-            common.removeIf(folder ->
-                    product.filter(known -> folder.contains(known.word())).isEmpty());
+            common.removeIf(
+                    folder -> product.filter(one -> folder.contains(one.word())).isEmpty());
         }
         return common.size() == 1 && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
     }
@@ -387,9 +398,7 @@ final class Tier {
         return ConfigFiles.mounts(member.service().at()).stream()
                 .filter(point -> !point.readOnly() && !point.kind().equals("tmpfs"))
                 .map(MountPoint::target)
-                .filter(target -> DATA.matcher(target).matches()
-                        && !NO_DATA.matcher(target).matches()
-                        && !target.matches(".*\\.[a-z]+"))
+                .filter(target -> !target.matches(".*\\.[a-z]+"))
                 .toList();
     }
 }

@@ -1,0 +1,108 @@
+package dev.faultline.cli.internal.setup;
+
+import dev.faultline.compose.ComposeSystem;
+import dev.faultline.compose.internal.init.OpenPath;
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the path of an HTTP probe on a running stack. The path must answer, and must stop answering once the nodes
+ * behind the entry are killed. Otherwise the probe would stay green in an outage.
+ */
+final class PathSearch {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final List<String> USUAL = List.of(
+            "/ready",
+            "/readyz",
+            "/health",
+            "/healthz",
+            "/actuator/health",
+            "/q/health",
+            "/api/health",
+            "/api/v1/health",
+            "/healthcheck",
+            "/status",
+            "/up",
+            "/ping",
+            "/",
+            "/api",
+            "/api/");
+
+    private final Path file;
+    private List<String> answered = List.of();
+    private Optional<String> found = Optional.empty();
+
+    PathSearch(Path file) {
+        this.file = file;
+    }
+
+    /** The system that the file describes, with this path in its probe. */
+    SystemUnderTest system(String path) {
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.put(OpenPath.PLACEHOLDER, path);
+        return ComposeSystem.read(file, file.toString(), variables).system();
+    }
+
+    /** Leaves only the entry running. */
+    void search(SystemUnderTest system, Cluster cluster) {
+        List<String> entry = system.topology(cluster.names()).entryAmong(cluster.names());
+        Node first = cluster.node(entry.get(0));
+        answered = USUAL.stream().filter(path -> answers(path, first)).toList();
+        List<Node> behind = cluster.nodes().stream()
+                .filter(node -> !entry.contains(node.name()))
+                .toList();
+        behind.forEach(node -> system.process(node)
+                .ifPresent(process -> ManagedProcesses.signal(cluster, node, process.pid(), "-KILL")
+                        .orThrow()));
+        Await.until(
+                Clock.system(),
+                Duration.ofSeconds(10),
+                Duration.ofMillis(50),
+                () -> behind.stream().allMatch(node -> system.process(node).isEmpty()));
+        found = answered.stream()
+                .filter(path -> behind.isEmpty() || !answers(path, first))
+                .findFirst();
+    }
+
+    @SuppressWarnings("try") // close() may be interrupted
+    private boolean answers(String path, Node node) {
+        Options none = Options.resolve(List.of(), Map.of());
+        try (ClientProcess client = ((TakesOperations) system(path)).client(node, none, TIMEOUT, Path.of(""))) {
+            return client.invoke(new Invocation(0, 0, 0, "probe", null)).outcome() == Completion.Outcome.OK;
+        } catch (Exception e) {
+            return false;
+        }
+    }
+
+    boolean isSettled() {
+        return found.isPresent();
+    }
+
+    /** Writes the path that was found into the file, and returns a line that reports the result. */
+    String settle() {
+        if (found.isPresent()) {
+            OpenPath.settle(file, found.get());
+            return "written to " + file + ": the probe's path " + found.get();
+        }
+        return answered.isEmpty()
+                ? "FAILED  client: none of these paths answered: " + String.join(" ", USUAL)
+                        + "; replace {path} with one that does"
+                : "FAILED  client: these paths answer even while the services behind the entry are down: "
+                        + String.join(" ", answered) + "; replace {path} with one that needs them";
+    }
+}

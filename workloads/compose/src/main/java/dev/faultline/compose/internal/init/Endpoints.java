@@ -1,0 +1,297 @@
+package dev.faultline.compose.internal.init;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the paths on which a program answers a GET without a login. A route whose prefix is not clear is left out.
+ *
+ * @param files the program's source code, without comments
+ */
+record Endpoints(Map<Path, String> files) {
+    private static final int NESTING_MAX = 3;
+    private static final int HANDLER_MAX = 600;
+    private static final String TEXT = "[\"'`]([^\"'`\\s]*)[\"'`]";
+
+    /** As in {@code app.get("/a", handler)}, {@code @app.route("/a")} and {@code get "/a" do}. */
+    private static final Pattern CALL = Pattern.compile("(?m)(@?)(?:\\b(\\w++)(?:\\.|::|->)|#\\[|^\\s*+\\.?)"
+            + "(?:get|GET|Get|MapGet|MapHealthChecks|route|all|HandleFunc|Handle|path|re_path|url|add_get|createContext)(?:<[^(\\n]*>)?[( ]\\s*+r?"
+            + "[\"'`](?:GET |\\^)?([^\"'`\\s]*)[\"'`](?=(.*(?:\\n.*)?))");
+
+    private static final Pattern COMPARISON = Pattern.compile(
+            "(?:(?:\\.url|[pP]ath(?:name)?(?:\\(\\))?) ===? ?|case |(GET[\"'],\\s*(?:url|path): ?|GET[\"'] &&.*?))[\"'](/[\\w/-]*)[\"']");
+    private static final Pattern ANY_PATH = Pattern.compile(
+            "(?s)\\A(?!.*(?:req\\w*\\.url|self\\.path|routes|express|[kK]oa))(?=.*(?:http[\"')]*\\s*\\.createServer\\(\\s*(?!app|\\))|def do_GET|Bun\\.serve|app\\.Run\\(async))");
+    private static final Pattern CONTROLLER = Pattern.compile(
+            "[@\\[](?:RequestMapping|Controller|Path|Route)\\((?:\\w+ ?= ?)?\\{?(?:" + TEXT + "|(\\w))");
+    private static final Pattern METHOD = Pattern.compile("[@\\[](?:GetMapping|Get|GET|HttpGet|RequestMapping)\\b"
+            + "(?:\\((?:(?:value|path) ?= ?)?\\{?(?:" + TEXT + ")?)?(?=((?s:.){0,400}?)(?:\\{\\s|=>))");
+    private static final Pattern ACTION = Pattern.compile("public .* (\\w+?)(?:Async)?\\(");
+    private static final Pattern CLASS = Pattern.compile("\\bclass (\\w+?)(?:Controller)?\\b");
+    private static final Pattern MOUNT = Pattern.compile(
+            "\\b(\\w++)\\.(?:use|route|include_router|register_blueprint)\\(\\s*+(?:" + TEXT + ",\\s*+)?(.*)");
+    private static final Pattern PREFIX = Pattern.compile("prefix ?[=:] ?(?:" + TEXT + "|\\S)");
+    private static final Pattern GLOBAL_PREFIX =
+            Pattern.compile("(?i)(?:setGlobalPrefix\\(|context[-_.]?path ?[=:] ?|UsePathBase\\()[\"']?(/?[\\w/-]*)");
+
+    /** Constructs that put the routes in them, or in other files, under a prefix. */
+    private static final Pattern NESTS =
+            Pattern.compile("\\.(?:Route|Mount|nest)\\(\"/\\w|scope\\(\"/\\w|\\.register\\(.*prefix"
+                    + "|Route::(?:prefix|middleware|group)|\\broute\\(\"/\\w[^\"]*\"\\) ?\\{|namespace :");
+
+    private static final Pattern MAIN = Pattern.compile("(?i)listen|\\.run\\(|\\bserve\\(|func main");
+    private static final Pattern GUARDED = Pattern.compile(
+            "(?i)(?<![/\\w])\\w*(?:auth(?!ors?\\b|_?Rout|_?Contr|_bp)|verify|protect|guard"
+                    + "|jwt|login_required|current_user)|Request(?:Param|Header|Body)\\b(?![^)]*(?:false|default))|POST|PUT|DELETE");
+
+    private static final Pattern HANDLER =
+            Pattern.compile("\\A[^\\n(]*?(\\w+)(?:\\{\\w*}\\.\\w+)?(?:, name=.*)?\\)[;,]?\\n");
+    private static final Pattern DEMANDS = Pattern.compile(
+            "(?is)(?:query|headers?|args|cookies|session)\\b.{0,200}(?:\\b40[013]\\b|BadRequest|Unauthorized)"
+                    + "|Depends\\(\\w*(?:user|auth|token|key)|redirect|def \\w+\\((?!\\w*id:)\\w+: (?:str|int)[,)]|\\A, (?:async )?\\(string ");
+    private static final Pattern PERMITTED = Pattern.compile("Matchers\\((?!HttpMethod.P)([^)]*)\\)\\s*\\.permitAll");
+
+    static List<String> in(List<Path> sources, String settings) {
+        Map<Path, String> files = new LinkedHashMap<>();
+        sources.forEach(file -> files.put(
+                file, ConfigFiles.read(file).replace("\r", "").replaceAll("(?m)^[ \\t]*+(?://|#(?!\\[)|/?\\*).*", "")));
+        return new Endpoints(files).all(settings);
+    }
+
+    private List<String> all(String settings) {
+        String all = String.join("\n", files.values()) + "\n" + settings;
+        String prefix = first(GLOBAL_PREFIX, all).map(match -> match.group(1)).orElse("");
+        boolean nested = NESTS.matcher(all).find();
+        boolean configured = has("FilterChain \\w+\\(|WebSecurityConfigurerAdapter", all);
+        boolean secured = configured
+                ? has("any(?:Request|Exchange)\\(\\)\\s*\\.(?!permitAll)", all)
+                : all.contains("starter-security");
+        List<String> permitted = PERMITTED
+                .matcher(all)
+                .results()
+                .flatMap(match -> Pattern.compile(TEXT).matcher(match.group(1)).results())
+                .map(match -> match.group(1)
+                        .replaceAll("[^\\w/*-]", ".")
+                        .replace("/**", "(?:/.+)?")
+                        .replace("*", "[^/]*"))
+                .toList();
+        Stream<String> routes = files.keySet().stream()
+                .filter(file -> !file.toString().matches(".*\\.(?:json|ya?ml|xml|properties|toml|env)"))
+                .flatMap(file -> Stream.of(calls(file, nested), annotations(text(file)), handlers(text(file))))
+                .flatMap(paths -> paths);
+        boolean actuator = all.contains("starter-actuator")
+                && !all.matches("(?s).*(?:management\\.server\\.port|management:\\s+server:|base-path).*");
+        return Stream.of(
+                        routes,
+                        Stream.of("/actuator/health").filter(path -> actuator),
+                        Stream.of("/docs").filter(path -> has("= FastAPI\\((?![^)]*(?:docs|openapi)_url)", all)))
+                .flatMap(paths -> paths)
+                .filter(path -> !secured
+                        || permitted.stream().anyMatch(path::matches)
+                        || (!configured && path.startsWith("/actuator")))
+                .map(path -> join(prefix, path))
+                .distinct()
+                .toList();
+    }
+
+    private String text(Path file) {
+        return files.getOrDefault(file, "");
+    }
+
+    private Stream<String> calls(Path file, boolean nested) {
+        String text = text(file);
+        String name = file.toString();
+        boolean top =
+                !nested || MAIN.matcher(text).find() || name.matches(".*(?:routes/\\w+\\.php|routes\\.rb|urls\\.py)");
+        int end = first(NESTS, text)
+                .filter(match -> !match.group().contains("register"))
+                .map(MatchResult::start)
+                .orElse(text.length());
+        String base = name.endsWith("routes/api.php") ? "/api" : included(file, 0);
+        return CALL.matcher(text.substring(0, top ? end : 0))
+                .results()
+                .filter(call -> call.group(3).startsWith("/")
+                        || call.group().matches("(?s).*(?:Map|Route::).*")
+                        || name.matches(".*(?:urls\\.py|routes\\.rb)")
+                        || (call.group(3).isEmpty() && call.group(2) != null))
+                .filter(call -> !call.group(1).isEmpty()
+                        || call.group().matches("(?s).*(?:#\\[|HealthChecks).*")
+                        || call.group(4)
+                                .matches("(?s)(?:\\s*,\\s*+(?!\\{(?! ?schema))| do| =>|\\) ?\\{|\\)\\s*\\.get).*"))
+                .filter(call -> !String.valueOf(call.group(2)).matches("(?i)axios|.*client|api\\w+"))
+                .filter(call ->
+                        !call.group().contains("route(") || !call.group(4).matches("(?s), ?\\w+\\);?\\n.*"))
+                .filter(call -> isOpen(call.group(4), !call.group(1).isEmpty()) && !isDemanding(text, call))
+                .flatMap(call -> prefix(file, String.valueOf(call.group(2)), 0).stream()
+                        .map(prefix -> join(base + prefix, call.group(3).replace("$", ""))));
+    }
+
+    /** The prefix under which Django includes a file of URLs. */
+    private String included(Path file, int depth) {
+        String module = Pattern.quote(file.toString().replaceFirst(".*/([^/]*)/urls\\.py$", "$1.urls"));
+        Pattern include = Pattern.compile("\\(r?[\"']\\^?([\\w/-]*)[\"'], ?include\\(+[\"'][\\w.]*?" + module);
+        return files.keySet().stream()
+                .filter(other -> depth < NESTING_MAX && file.endsWith("urls.py") && !other.equals(file))
+                .flatMap(other ->
+                        first(include, text(other))
+                                .map(match -> join(included(other, depth + 1), match.group(1)))
+                                .stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Whether the handler, which follows the route or is named in it, seems to require arguments or redirects. */
+    private boolean isDemanding(String text, MatchResult route) {
+        String inline = text.substring(route.end(), Math.min(text.length(), route.end() + HANDLER_MAX));
+        String named = first(HANDLER, inline)
+                .flatMap(name -> files.values().stream()
+                        .flatMap(other -> first(
+                                Pattern.compile("(?:func(?:tion)?(?: \\([^)]*\\))?|def|fn|const|exports\\.) ?"
+                                        + name.group(1) + "\\b((?s:.){0," + HANDLER_MAX + "})"),
+                                other)
+                                .stream())
+                        .findFirst())
+                .map(match -> match.group(1).replaceFirst("(?s)\\n[^\\s)].*", ""))
+                .orElse("");
+        return DEMANDS.matcher(inline.replaceFirst("(?s)\\n\\s*(?:@|\\[Http|\\w+\\.\\w+\\(.[/]).*", "") + named)
+                .find();
+    }
+
+    /** The line after a decorator belongs to the route. A route for several methods may include GET. */
+    private static boolean isOpen(String rest, boolean decorator) {
+        String route = decorator ? rest : rest.replaceFirst("(?s)(?:\\n|=>|func).*", "");
+        return !route.contains("include(")
+                && !GUARDED.matcher(route.replaceAll("\\[[^]]*GET[^]]*]|(?i:post)\\w+|\\w+(?i:post|put)", ""))
+                        .find();
+    }
+
+    /** The prefix of the routes of a router, group or blueprint. */
+    private Optional<String> prefix(Path file, String router, int depth) {
+        String text = text(file);
+        Optional<MatchResult> group = first(
+                Pattern.compile("\\b" + router + " :?= (\\w+)\\.(?:Group|MapGroup|PathPrefix)\\((?:" + TEXT + ")?"),
+                text);
+        Optional<MatchResult> part = first(
+                Pattern.compile("\\b" + router + "(?:: [\\w.]+)? ?= ?(?:new )?(?:require\\(.{9}\\)\\.|express\\.)?"
+                        + "(?:Router|APIRouter|Blueprint)\\(([^)]*)"),
+                text);
+        if (depth > NESTING_MAX
+                || has(
+                        "\\b" + router
+                                + "(?: \\*?\\w+\\.(?:RouterGroup|Group)| fiber\\.Router|\\.[uU]se\\(\\w*(?i:auth|verify|protect)(?!\\w*Rout))",
+                        text)) {
+            return Optional.empty();
+        }
+        if (group.isPresent()) {
+            return Optional.ofNullable(group.get().group(2))
+                    .flatMap(
+                            own -> prefix(file, group.get().group(1), depth + 1).map(outer -> join(outer, own)));
+        }
+        return part.isEmpty()
+                ? Optional.of("")
+                : argument(part.get().group(1)
+                                + first(Pattern.compile(router + "\\.prefix\\((.*)"), text)
+                                        .map(call -> " prefix=" + call.group(1))
+                                        .orElse(""))
+                        .flatMap(own -> mounted(file, router, depth).map(outer -> join(outer, own)));
+    }
+
+    /** Where some file mounts the router of this file. */
+    private Optional<String> mounted(Path file, String router, int depth) {
+        return files.keySet().stream()
+                .flatMap(other -> MOUNT.matcher(text(other))
+                        .results()
+                        .filter(mount -> other.equals(file)
+                                ? has("\\b" + router + "\\b", mount.group(3))
+                                : imports(text(other), file, mount.group(3)))
+                        .filter(mount -> !has("^(?:`|[A-Z_]+\\b|[\\w.]+ ?\\+)", mount.group(3)))
+                        .filter(mount -> mount.group(2) == null || !has("^\\w+,", mount.group(3)))
+                        .flatMap(mount -> Optional.ofNullable(mount.group(2))
+                                .or(() -> argument(mount.group(3)))
+                                .flatMap(own ->
+                                        prefix(other, mount.group(1), depth + 1).map(outer -> join(outer, own)))
+                                .stream()))
+                .findFirst();
+    }
+
+    private static boolean imports(String text, Path file, String arguments) {
+        String module = Pattern.quote(file.toString()
+                .replaceFirst("(?:/index|/__init__)?\\.\\w+$", "")
+                .replaceFirst(".*/", ""));
+        String name = arguments.replaceFirst("(?s)\\W.*", "");
+        return has("^" + module + "\\.|^require\\(.*/" + module + "(?:\\.\\w+)?[\"']", arguments)
+                || (!name.isEmpty()
+                        && has(
+                                "(?m)^(?=.*\\b" + name + "\\b)(?!.*\\.use\\().*(?:from|require).*[ ./]" + module
+                                        + "(?:/index)?(?:\\.[jt]s)?(?:[\"']| import)",
+                                text));
+    }
+
+    /** The argument {@code prefix}; empty if it is not a literal. */
+    private static Optional<String> argument(String arguments) {
+        Optional<MatchResult> prefix = first(PREFIX, arguments);
+        return prefix.isEmpty() ? Optional.of("") : prefix.map(match -> match.group(1));
+    }
+
+    /** The controllers of Spring, JAX-RS, NestJS and ASP.NET. */
+    private static Stream<String> annotations(String text) {
+        Optional<MatchResult> type = first(CLASS, text);
+        String head = text.substring(0, type.map(MatchResult::start).orElse(0));
+        Optional<MatchResult> controller = first(CONTROLLER, head);
+        if (type.isEmpty()
+                || has("\\[Authorize|@UseGuards|@PreAuthorize", head)
+                || controller.filter(match -> match.group(1) == null).isPresent()) {
+            return Stream.empty();
+        }
+        String prefix = controller
+                .map(match -> match.group(1)
+                        .replace("[controller]", type.get().group(1).toLowerCase(Locale.ROOT)))
+                .orElse("");
+        String body = text.substring(head.length());
+        return METHOD.matcher(body)
+                .results()
+                .filter(method -> isOpen(method.group(2), true)
+                        && !has("^[A-Z]|@Path\\(|\\[Route|@Query|\\((?:\\[FromQuery] )?string ", method.group(2)))
+                .filter(method -> !has(
+                        "(?:Authorize|Guards|@Path|\\[Route).*\\s*$",
+                        body.substring(Math.max(0, method.start() - 99), method.start())))
+                .map(method -> join(prefix, method.group(1) == null ? "" : method.group(1))
+                        .replace(
+                                "[action]",
+                                first(ACTION, method.group(2))
+                                        .map(name -> name.group(1))
+                                        .orElse("*")));
+    }
+
+    /** Servers without a framework. */
+    private static Stream<String> handlers(String text) {
+        return ANY_PATH.matcher(text).find()
+                ? Stream.of("/")
+                : COMPARISON
+                        .matcher(text)
+                        .results()
+                        .filter(match -> match.group(1) != null
+                                || (has("createServer|Bun\\.serve|do_GET|fasthttp|ServeHTTP", text)
+                                        && (!text.contains("POST") || has("health|ping|summary", match.group(2)))))
+                        .map(match -> match.group(2));
+    }
+
+    private static String join(String prefix, String path) {
+        return ("/" + prefix + (path.isEmpty() ? "" : "/" + path)).replaceAll("/+", "/");
+    }
+
+    static boolean has(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).find();
+    }
+
+    private static Optional<MatchResult> first(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst();
+    }
+}

@@ -1,0 +1,260 @@
+package dev.faultline.compose.internal.init;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One rule by which a balancer or a gateway routes requests.
+ *
+ * @param host the Host header that the rule requires; empty if any will do
+ * @param pattern a regular expression for the paths that it takes
+ * @param from a regular expression for the part of the path that it replaces with {@code to}
+ * @param target a text with the addresses that it forwards to; empty if the balancer answers or requires a login
+ */
+record Location(String host, String pattern, String from, String to, String target) {
+    /** The target of a rule that may lead to any service behind the balancer. */
+    static final String ANY = "*";
+
+    private static final int ROUTE_MAX = 500;
+    private static final Pattern NGINX =
+            Pattern.compile("\\blocation (?:([=~^*]+) ?)?(\\S+?)\\s*\\{((?:[^{}]++|\\{[^{}]*+})*+)}");
+    private static final Pattern HAPROXY = Pattern.compile(
+            "(?m)^(?:use_backend (\\S+) if (?:\\{ ([^}]*)|(\\S+))|default_backend (\\S+)|server(?:-template)? )");
+    private static final Pattern TRAEFIK = Pattern.compile("(?m)rule(?:=|: )(.*(?:Host|Path).*)(?=((?:\\n.*){0,4}))");
+    private static final Pattern CADDY = Pattern.compile(
+            "(?:(handle_path|handle|route) (/[\\w/-]*)\\S* \\{[^}]*?)?reverse_proxy (?:(/[\\w/-]*)\\S* )?(.*)");
+    private static final Pattern GATEWAY_ROUTE = Pattern.compile(
+            "(?=\\bid ?[:=]|\\.route\\(|\\.use\\(|\"DownstreamPathTemplate|\"ClusterId|zuul\\.routes\\.[\\w-]+\\.path|\\bpath: /)");
+
+    /** The rules for the requests that arrive at this port, in the order in which they are tried. */
+    static List<Location> of(Tier tier, int port) {
+        String text = tier.first().text();
+        List<String> sections = Routes.sections(tier.first(), port);
+        List<Location> found = Stream.of(
+                        sections.stream().flatMap(server -> nginx(server, text)),
+                        sections.stream().flatMap(frontend -> haproxy(frontend, text)),
+                        traefik(text, ANY),
+                        tier.calls.stream()
+                                .flatMap(called -> traefik(
+                                        called.first().text(), called.first().name())),
+                        caddy(text),
+                        tier.calls.stream().anyMatch(Tier::isApplication) ? gateway(tier) : Stream.<Location>empty())
+                .flatMap(rules -> rules)
+                .toList();
+        return found.isEmpty() && tier.isBalancer() ? List.of(prefix("", "/", false, ANY)) : found;
+    }
+
+    private static Location prefix(String host, String prefix, boolean strip, String target) {
+        return new Location(host, "^" + prefix, strip ? "^" + prefix + "/?" : "^", strip ? "/" : "", target);
+    }
+
+    private static Stream<Location> nginx(String server, String all) {
+        String host = group("server_name (?:localhost |_ )*(?!localhost\\b)([a-z][\\w.-]*)", server)
+                .orElse("");
+        if (server.contains("fastcgi_pass") && !server.contains("proxy_pass")) {
+            return Stream.of(prefix(host, "/", false, ANY));
+        }
+        return NGINX.matcher(server)
+                .results()
+                .sorted(Comparator.<MatchResult, Integer>comparing(rule ->
+                                rule.group(1) == null ? 2 : rule.group(1).startsWith("~") ? 1 : 0)
+                        .thenComparing(rule -> -rule.group(2).length()))
+                .map(rule -> {
+                    String kind = String.valueOf(rule.group(1));
+                    String path = rule.group(2).replaceFirst("^@.*", "/");
+                    String body = rule.group(3);
+                    String pattern = kind.startsWith("~") ? path : "^" + path + (kind.equals("=") ? "$" : "");
+                    String name = group("(?:proxy|uwsgi)_pass (?:\\w+://)?([^/;\\s]+)", body)
+                            .orElse("");
+                    String target = name.isEmpty() || body.matches("(?s).*auth_(?:request|basic) (?!off).*")
+                            ? ""
+                            : name + " "
+                                    + group("upstream " + Pattern.quote(name) + "\\s*\\{([^}]*)", all)
+                                            .orElse(body);
+                    Optional<String> uri = group("proxy_pass \\w+://[^/;\\s]+(/[^;\\s]*)", body);
+                    return rewritten(
+                            new Location(host, pattern, uri.isPresent() ? pattern : "^", uri.orElse(""), target),
+                            "rewrite (\\S+) ([^\\s;]+) break",
+                            body);
+                });
+    }
+
+    private static Stream<Location> haproxy(String frontend, String all) {
+        return HAPROXY.matcher(frontend.startsWith("server") ? "" : frontend)
+                .results()
+                .sorted(Comparator.comparing(rule -> rule.group(1) == null))
+                .map(rule -> {
+                    String name = rule.group(rule.group(1) == null ? 4 : 1);
+                    String backend = name == null
+                            ? frontend
+                            : group(
+                                            "(?ms)^backend " + Pattern.quote(name)
+                                                    + "$(.*?)(?=^(?:backend|frontend|listen) |\\z)",
+                                            all)
+                                    .orElse("");
+                    String condition = rule.group(3) == null
+                            ? String.valueOf(rule.group(2))
+                            : group("acl " + Pattern.quote(rule.group(3)) + " (.*)", frontend)
+                                    .orElse("");
+                    Optional<String> host = group("\\((?i:host)\\).* ([a-z][\\w.-]*)", condition);
+                    String path = group("(?:path|url)\\S* [^/]*(/\\S*)", condition)
+                            .orElse(rule.group(1) == null || host.isPresent() ? "/" : "(?!)");
+                    return rewritten(
+                            prefix(host.orElse(""), path, false, backend),
+                            "(?:replace-path |regsub\\()([^\\s,]+)[ ,]([^\\s),]*)",
+                            backend);
+                });
+    }
+
+    /** Also reads the variable VIRTUAL_HOST of nginx-proxy. */
+    private static Stream<Location> traefik(String text, String target) {
+        boolean strips = text.matches("(?is).*(?:stripprefix|prefixstrip).*");
+        return Stream.concat(
+                TRAEFIK.matcher(text)
+                        .results()
+                        .filter(rule -> !rule.group(1).contains("dashboard")
+                                && !(target.equals(ANY) && text.contains("api@internal")))
+                        .map(rule -> prefix(
+                                group("Host[(:]`?([\\w.-]+)", rule.group(1)).orElse(""),
+                                group("Path\\w*[(:]`?(/[\\w/.-]*)", rule.group(1))
+                                        .orElse("/"),
+                                strips,
+                                target.equals(ANY)
+                                        ? group("service: (\\S+)", rule.group(2))
+                                                .orElse(ANY)
+                                        : target)),
+                group("(?m)^VIRTUAL_HOST=([\\w.-]+)", text).map(host -> prefix(host, "/", false, target)).stream());
+    }
+
+    private static Stream<Location> caddy(String text) {
+        return CADDY.matcher(text)
+                .results()
+                .map(rule -> prefix(
+                        group("(?m)^http://([a-z][\\w.-]*)", text).orElse(""),
+                        Optional.ofNullable(rule.group(rule.group(2) == null ? 3 : 2))
+                                .orElse("/"),
+                        "handle_path".equals(rule.group(1)),
+                        rule.group(4)));
+    }
+
+    /** The routes in the source code of Spring Cloud Gateway, Zuul, Ocelot, YARP and the proxies of Express. */
+    private static Stream<Location> gateway(Tier tier) {
+        String text = tier.first().program();
+        boolean zuul = text.contains("EnableZuul");
+        boolean strips = (zuul && !has("(?i)strip-?prefix[=: ]+false", text))
+                || has("express-http-proxy|proxy-middleware\": \"\\D?[3-9]", text);
+        Stream<Location> listed = GATEWAY_ROUTE
+                .splitAsStream(text)
+                .map(route -> route.substring(0, Math.min(route.length(), ROUTE_MAX)))
+                .flatMap(route -> group(
+                        "(?:Path=|\\.path\\(\"|Upstream\\w+\": ?\"|\"Path\": ?\"|path[=:] ?(?=\\S*\\*)|use\\(['\"](?=.*[pP]roxy))(/[\\w/-]*)",
+                        route)
+                        .map(path ->
+                                route(path.replaceFirst("/$", ""), route, strips || route.contains("PathRemovePrefix")))
+                        .stream());
+        boolean upper = !zuul && !has("(?i)lower-?case-?service-?id[=: ]+true", text);
+        Stream<Location> discovered = tier.calls.stream()
+                .filter(called -> discovers(text))
+                .flatMap(called -> called.first()
+                        .registeredNames()
+                        .skip(1)
+                        .limit(1)
+                        .map(name -> prefix(
+                                "",
+                                "/" + (upper ? name.toUpperCase(Locale.ROOT) : name),
+                                true,
+                                called.first().name())));
+        boolean guarded = has("implements (?:Global|Web)Filter", text) && has("(?i)bearer", text);
+        return guarded ? Stream.empty() : Stream.concat(listed, discovered);
+    }
+
+    /** Whether a gateway with this source code has a route to each registered service. */
+    static boolean discovers(String program) {
+        return has(
+                "EnableZuul|DiscoveryClientRouteDefinitionLocator\\(|locator[.:]\\s*(?:lower.*\\s*)?enabled[=: ]+true",
+                program);
+    }
+
+    private static Location route(String path, String route, boolean strips) {
+        Optional<String> downstream = group("DownstreamPathTemplate\": ?\"([\\w/-]*?)/?[{\"]", route)
+                .or(() -> group("target: ?['\"`]\\w+://[^/\\s]+(/[\\w/-]*\\w)", route)
+                        .map(base -> strips ? base : base + path));
+        String segments = group("(?i)StripPrefix[=(](\\d)", route).orElse("0");
+        boolean whole = strips || downstream.isPresent();
+        boolean closed = has(
+                "(?i)(?:auth|jwt|token)\\w*(?:filter|middleware|options|policy)|verifyToken|authenticate|\\.filter\\(",
+                route);
+        Location rule = new Location(
+                "",
+                "^" + path,
+                whole ? "^" + path : "^(?:/[^/]+){" + segments + "}",
+                downstream.orElse(""),
+                closed ? "" : whole || has("(?i)strip|rewrite", route) ? route : ANY);
+        return rewritten(
+                rule,
+                "(?:(?i:RewritePath)[=(] ?|pathRewrite: ?\\{\\s*)['\"]?([^'\",]+)['\"]?[,:] ?['\"]?([^\\s'\"]*)",
+                route.replace("$\\{", "${"));
+    }
+
+    private static boolean has(String pattern, String text) {
+        return Endpoints.has(pattern, text);
+    }
+
+    boolean leadsTo(Clues service) {
+        String lower = target.toLowerCase(Locale.ROOT);
+        return target.equals(ANY)
+                || service.isNamedIn(target)
+                || service.registeredNames().skip(1).anyMatch(lower::contains);
+    }
+
+    private static Location rewritten(Location rule, String directive, String text) {
+        return Pattern.compile(directive)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .map(match -> new Location(
+                        rule.host,
+                        rule.pattern,
+                        match.group(1),
+                        match.group(2).replaceAll("\\\\(\\d)", "\\$$1"),
+                        rule.target))
+                .orElse(rule);
+    }
+
+    private static Optional<String> group(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().findFirst().map(match -> match.group(1));
+    }
+
+    /** The paths that it might turn into this one. */
+    Stream<String> origins(String path) {
+        String start = pattern.replaceFirst("^\\^", "").replaceFirst("/?(?:[^\\w/.-].*)?$", "");
+        Stream<String> ends = Stream.iterate(path, end -> !end.isEmpty(), end -> end.replaceFirst("^/[^/]*", ""));
+        return Stream.of(Stream.of(path), ends.map(end -> start + end), Stream.of(start, start + "/"))
+                .flatMap(paths -> paths)
+                .filter(origin -> origin.startsWith("/"));
+    }
+
+    /** A pattern that Java cannot read takes nothing. */
+    boolean takes(String path) {
+        try {
+            return Pattern.compile(pattern).matcher(path).find();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** The path that the target gets; empty if it depends on the balancer's variables. */
+    Optional<String> forward(String path) {
+        try {
+            return Optional.of(path.replaceFirst(from, to.replaceAll("\\$is_args|\\$args", "")))
+                    .map(result -> result.isEmpty() ? "/" : result);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.faultline.compose.internal.init;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A GET for which the files have evidence that an application answers it. What a balancer answers itself is a last
+ * resort, because that probe would stay green in an outage.
+ *
+ * @param host the Host header that a balancer requires; empty if any will do
+ * @param evidence why the path exists, as the end of a sentence
+ * @param rank the lowest is the best
+ */
+record Probe(String path, String host, String evidence, int rank) {
+    private static final int CHECKED = 0;
+    private static final int ROUTE = 10;
+    private static final int FILE = 20;
+    private static final int SEEDED = 30;
+
+    private static final Pattern BALANCER_CHECK = Pattern.compile(
+            "(?:httpchk (?:GET |HEAD )?|http-check send .{0,40}uri |(?i:healthcheck.path)=|health_uri )(/[\\w/.-]*)");
+    private static final Pattern HEALTH = Pattern.compile("(?i).*(?:health|ready|/live|/ping|/status)\\w*/?");
+
+    /** Such a request rarely needs arguments. */
+    private static final Pattern PLAIN = Pattern.compile("(?i)/|.*/(?:co[un]+t|hello|info|version)[^/]*");
+
+    /** Such a request may change something, need arguments or not end. */
+    private static final Pattern UNSUITABLE = Pattern.compile(
+            "(?i).*(?:log_?(?:in|out)|sign|regist|creat|delet|remov|add|updat|reset|purge|clear|send|publish"
+                    + "|crash|kill|exit|shut|error|fail|slow|heavy|stress|search|stream|/ws|socket|/me\\b|profile|verify|callback|admin|favicon|fallback|token|validat|cancel|google|oauth|metrics|download|upload|\\*).*");
+
+    private static final Pattern BUILT_PAGES = Pattern.compile("(?m)^COPY .*nginx/html");
+    private static final Pattern WEB_ROOT = Pattern.compile(".*/(?:html|www|htdocs)(?:/public)?");
+
+    /** The best one for clients of the entry. */
+    static Optional<Probe> of(Guess guess) {
+        return at(guess.entry(), guess)
+                .filter(probe -> probe.path.matches("[\\w/.-]+"))
+                .min(Comparator.comparingInt(Probe::rank).thenComparing(probe -> probe.path.length()))
+                .or(() -> inReadme(guess))
+                .or(() -> ownPage(guess));
+    }
+
+    /** A front end that also forwards to an API, of which no path is known. */
+    private static Optional<Probe> ownPage(Guess guess) {
+        Clues entry = guess.entry().first();
+        return Optional.of(new Probe(
+                        "/",
+                        "",
+                        entry.name() + " serves this page itself, so the probe misses outages behind it",
+                        FILE))
+                .filter(probe ->
+                        entry.isBuilt() && entry.says(BUILT_PAGES) && !isForwarded("/", rules(guess.entry(), guess)));
+    }
+
+    /** The Host header that every rule of the entry requires; empty if some rule needs none. */
+    static String host(Guess guess) {
+        return rules(guess.entry(), guess).stream()
+                .filter(rule -> !rule.target().isEmpty())
+                .map(Location::host)
+                .min(Comparator.comparing(name -> !name.isEmpty()))
+                .orElse("");
+    }
+
+    private static List<Location> rules(Tier tier, Guess guess) {
+        return Location.of(tier, guess.port(tier).orElse(0));
+    }
+
+    private static Stream<Probe> at(Tier tier, Guess guess) {
+        List<Location> rules = rules(tier, guess);
+        Pattern check = Pattern.compile("(?m)^health .*?(?:curl|wget|http).*?(?:localhost|127.0.0.1|0.0.0.0)(?::(?:"
+                + guess.port(tier).orElse(0) + "|\\$[\\w{}]+))?(/[\\w/.-]*|(?=[\\s,\\]]|$))");
+        Stream<Probe> forwarded = tier.calls.stream()
+                .filter(called -> !rules.isEmpty() && !called.isStore() && !called.isRegistry())
+                .flatMap(called -> Stream.concat(
+                                at(called, guess), checked(tier.first(), BALANCER_CHECK, tier.calls.size() == 1))
+                        .filter(probe -> !tier.isGateway() || !probe.path.contains("actuator"))
+                        .flatMap(probe -> probe.through(rules, called, tier.calls.size() == 1)));
+        if (tier.isBalancer()
+                && !tier.calls.isEmpty()
+                && !Product.isRuntime(tier.first().image())) {
+            return Stream.concat(
+                    forwarded,
+                    checked(tier.first(), check, true)
+                            .filter(probe -> isForwarded(probe.path, rules))
+                            .map(probe -> new Probe(probe.path, "", probe.evidence, FILE)));
+        }
+        return Stream.of(checked(tier.first(), check, true), routes(tier, guess), index(tier), forwarded)
+                .flatMap(probes -> probes)
+                .map(probe -> tier.isStatic() ? new Probe(probe.path, probe.host, probe.evidence, FILE) : probe);
+    }
+
+    private static Stream<Probe> checked(Clues service, Pattern check, boolean applies) {
+        return service.find(check).filter(path -> applies).stream()
+                .map(path -> new Probe(path.isEmpty() ? "/" : path, "", "a health check requests it", CHECKED));
+    }
+
+    /** The requests that the rules turn into this one. */
+    private Stream<Probe> through(List<Location> rules, Tier target, boolean isOnly) {
+        return rules.stream()
+                .filter(rule -> (isOnly && !rule.target().isEmpty())
+                        || target.members.stream().anyMatch(rule::leadsTo))
+                .flatMap(rule -> rule.origins(path)
+                        .filter(origin -> first(origin, rule.host(), rules).equals(Optional.of(rule)))
+                        .filter(origin -> rule.forward(origin).equals(Optional.of(path)))
+                        .map(origin -> new Probe(origin, rule.host().isEmpty() ? host : rule.host(), evidence, rank)));
+    }
+
+    private static Optional<Location> first(String path, String host, List<Location> rules) {
+        return rules.stream()
+                .filter(rule -> rule.host().equals(host) && rule.takes(path))
+                .findFirst();
+    }
+
+    private static boolean isForwarded(String path, List<Location> rules) {
+        return first(path, "", rules).filter(rule -> !rule.target().isEmpty()).isPresent();
+    }
+
+    /** A route with an id counts only if a script inserts rows, which then usually include the id 1. */
+    private static Stream<Probe> routes(Tier tier, Guess guess) {
+        Clues service = tier.first();
+        boolean alone = guess.tiers().stream().filter(Tier::isApplication).count() == 1;
+        List<String> paths = Stream.concat(Stream.of(service.sources()), service.otherSources(alone))
+                .filter(sources -> !tier.isStore() && !tier.isStatic())
+                .map(sources -> Endpoints.in(sources, service.text()))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        // Django rejects the address of a container as the Host.
+        String host =
+                Endpoints.has("ALLOWED_HOSTS=(?!.*\\*).*localhost", service.text() + service.code()) ? "localhost" : "";
+        String evidence = "the source code of " + service.name() + " has this route";
+        return paths.stream().filter(UNSUITABLE.asMatchPredicate().negate()).flatMap(path -> {
+            String filled = path.replaceFirst("(?i)(?<=/)(?::\\w*id|[{<](?:int:)?\\w*id(?::\\w+)?[}>])(?=/|$)", "1");
+            int rank = HEALTH.matcher(path).matches()
+                    ? ROUTE - 2
+                    : PLAIN.matcher(path).matches() ? ROUTE - 1 : path.equals("/docs") ? FILE : ROUTE;
+            return filled.equals(path)
+                    ? Stream.of(new Probe(path, host, evidence, rank))
+                    : Stream.of(new Probe(filled, host, evidence + ", and a script inserts the id 1", SEEDED))
+                            .filter(probe -> guess.mentions(List.of("insert into", "insertMany")));
+        });
+    }
+
+    /** A web server has an index page, unless a mount hides it. */
+    private static Stream<Probe> index(Tier tier) {
+        Clues service = tier.first();
+        List<Path> roots = ConfigFiles.mounts(service.service().at()).stream()
+                .filter(mount -> mount.kind().equals("bind")
+                        && WEB_ROOT.matcher(mount.target()).matches())
+                .map(mount -> mount.path())
+                .toList();
+        boolean indexed = roots.stream()
+                .anyMatch(root -> Stream.of("index.html", "index.php", "public/index.php")
+                        .anyMatch(name -> Files.exists(root.resolve(name))));
+        boolean server = tier.isStatic()
+                || service.image().matches(".*(?:nginx|httpd|whoami|hello|echo).*")
+                || service.command().contains("http.server")
+                || service.dockerfile().stream()
+                        .anyMatch(file -> Stream.of("src/main/resources/static", "wwwroot")
+                                .anyMatch(root -> Files.exists(file.resolveSibling(root + "/index.html"))))
+                || service.sources().stream().anyMatch(file -> file.endsWith("index.php"));
+        return indexed || (server && roots.isEmpty())
+                ? Stream.of(new Probe("/", "", service.name() + " has an index page", FILE))
+                : Stream.empty();
+    }
+
+    /** The README may show a request to the port that the entry publishes. */
+    private static Optional<Probe> inReadme(Guess guess) {
+        Tier entry = guess.entry();
+        List<Location> rules = rules(entry, guess);
+        String published = entry.first()
+                .service()
+                .at()
+                .get("ports")
+                .map(ports -> String.valueOf(ports.plain()))
+                .orElse("");
+        String readme = ConfigFiles.read(entry.first().service().at().project().path("README.md"));
+        return Pattern.compile(
+                        "(?m)^(?!.*(?i:post\\b|put\\b|delete|patch| -d |\\\\$)).*?http://(?:localhost|127.0.0.1)(?::(\\d+))?(/[\\w/-]*\\w)/?(?=[\\s`)\"'*]|$)")
+                .matcher(readme)
+                .results()
+                .filter(url -> published.matches(".*\\b" + (url.group(1) == null ? "80" : url.group(1)) + ":"
+                        + guess.port(entry).orElse(0) + "\\b.*"))
+                .map(url -> url.group(2))
+                .filter(path ->
+                        !UNSUITABLE.matcher(path).matches() && (!entry.isBalancer() || isForwarded(path, rules)))
+                .map(path -> new Probe(path, "", "the README requests it", SEEDED))
+                .findFirst();
+    }
+}
