@@ -64,7 +64,11 @@ public final class Console implements Progress, ProviderSource.Steps {
     @Override
     public synchronized void running(Standing standing) {
         String time = Math.round(standing.seconds()) > Math.round(standing.ofSeconds())
-                ? String.format(Locale.ROOT, "%.0f s, recovery and final reads", standing.seconds())
+                ? String.format(
+                        Locale.ROOT,
+                        "%.0f s, %s",
+                        standing.seconds(),
+                        standing.fault().isEmpty() ? "recovery and final reads" : "past the time limit")
                 : String.format(Locale.ROOT, "%.0f/%.0f s", standing.seconds(), standing.ofSeconds());
         String counts = String.format(
                 Locale.ROOT,

@@ -12,6 +12,7 @@ import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.fault.FaultSchedule;
 import java.time.Duration;
 import java.util.function.Function;
@@ -29,9 +30,15 @@ final class Phases {
 
     private Phases() {}
 
-    /** @param faults the operations of the faults' process, given the time that they must fit into */
-    static Generator of(Test test, Load load, Function<Duration, Generator> faults) {
-        return of(load.operations(), test.plan(), faults, test.shape().timeLimit(), finalOperations(test));
+    static Generator of(Test test, Load load, FaultProcess faults) {
+        Duration limit = test.shape().timeLimit();
+        Generator operations = load.operations();
+        return of(
+                test.plan().wantsAll() ? operations : faults.limit(operations, limit),
+                test.plan(),
+                faults::operations,
+                limit,
+                finalOperations(test));
     }
 
     /** What follows the load. */
@@ -50,9 +57,15 @@ final class Phases {
     }
 
     static Generator of(Generator load, FaultPlan plan, Duration limit, Generator finalOperations) {
-        return of(load, plan, time -> FaultSchedule.of(plan, time), limit, finalOperations);
+        return of(
+                plan.wantsAll() ? load : load.timeLimit(limit),
+                plan,
+                time -> FaultSchedule.of(plan, time),
+                limit,
+                finalOperations);
     }
 
+    /** @param faults the operations of the faults' process, given the time that they must fit into */
     private static Generator of(
             Generator load,
             FaultPlan plan,
@@ -64,7 +77,7 @@ final class Phases {
                         ? accompanied(
                                 onFaults(phases(faults.apply(limit.multipliedBy(OVERTIME)), sleep(LAST_LOOK))),
                                 onClients(load))
-                        : together(onClients(load.timeLimit(limit)), onFaults(faults.apply(limit))),
+                        : together(onClients(load), onFaults(faults.apply(limit))),
                 onFaults(once(new Operation(RECOVER, null))),
                 onClients(finalOperations));
     }

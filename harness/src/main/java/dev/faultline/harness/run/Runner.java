@@ -320,7 +320,7 @@ public final class Runner {
             tick(scheduler, interpreter, recorder, faults, false);
             recorder.recordDueTimes(load::takeDue);
             if (driver == null) {
-                interpreter.run(Phases.of(test, load, faults::operations));
+                interpreter.run(Phases.of(test, load, faults));
             } else {
                 drive(driver, field, interpreter, router);
             }

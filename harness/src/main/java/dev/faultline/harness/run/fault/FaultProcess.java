@@ -44,7 +44,11 @@ public final class FaultProcess {
     private final FaultRecords records;
     private final Injector injector;
     private final Healer healer;
+    private final boolean realTime;
     private volatile boolean ending;
+
+    /** Whether a gradual fault was active when the present step began. */
+    private volatile boolean stepBeganInGradual;
 
     /** @param quorum of so many nodes, the smallest number that must go on serving */
     public FaultProcess(
@@ -60,6 +64,7 @@ public final class FaultProcess {
         List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
                 .toList();
         RunClock clock = new RunClock(field, origin);
+        this.realTime = clock.isRealTime();
         this.plan = plan;
         this.recoveryTime = recoveryTime;
         this.watch = watch;
@@ -82,6 +87,20 @@ public final class FaultProcess {
         Generator timed = FaultSchedule.of(plan, timeLimit, injector::untilHeal);
         injector.start(timeLimit);
         return triggers.isEmpty() ? timed : Generators.together(timed, new TriggeredSteps(triggers));
+    }
+
+    /**
+     * The load up to its time limit. On real time it continues until an active gradual fault is healed: a rolling restart takes as long
+     * as the system needs, and objectives would be met if its last steps met no load.
+     */
+    public Generator limit(Generator load, Duration timeLimit) {
+        return realTime
+                ? new Overtime(load, timeLimit.toNanos(), -1, () -> isGradualActive() || stepBeganInGradual)
+                : load.timeLimit(timeLimit);
+    }
+
+    private boolean isGradualActive() {
+        return active.windows().stream().anyMatch(FaultWindow::isGradual);
     }
 
     private List<Fault> imminent() {
@@ -131,6 +150,7 @@ public final class FaultProcess {
      */
     Completion perform(String function, @Nullable Object value) {
         String said;
+        stepBeganInGradual = isGradualActive(); // A fault counts as active only until its heal begins.
         try {
             said = switch (function) {
                 case "inject" -> injector.inject(number(value));
@@ -146,6 +166,7 @@ public final class FaultProcess {
             said = "the harness could not " + function + ": " + e.getMessage();
             records.fail(said);
         }
+        stepBeganInGradual = false;
         records.saveAfterStep(ending);
         return Completion.ok(said);
     }

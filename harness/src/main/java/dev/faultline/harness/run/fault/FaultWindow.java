@@ -111,6 +111,10 @@ final class FaultWindow {
         }
     }
 
+    boolean isGradual() {
+        return traits.gradual();
+    }
+
     /** Keeps every reason why this fault is no use as evidence. */
     void fail(String reason) {
         error = error == null ? reason : error + "; " + reason;

@@ -1,6 +1,9 @@
 package dev.faultline.harness.run.fault;
 
+import static dev.faultline.harness.generator.Generators.onClients;
 import static dev.faultline.harness.generator.Generators.onFaults;
+import static dev.faultline.harness.generator.Generators.repeat;
+import static dev.faultline.harness.generator.Generators.together;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -16,8 +19,10 @@ import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.network.SlowLinks;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.fault.process.Roll;
+import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.run.Rehearsal;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -45,6 +50,8 @@ class FaultTimingTest {
 
     private final StagedCluster cluster = new StagedCluster(3);
 
+    private long lastRequestMillis;
+
     private List<Window> run(FaultPlan plan, Duration limit) {
         RunFolder folder = new RunFolder(path);
         VirtualScheduler scheduler = new VirtualScheduler();
@@ -53,11 +60,20 @@ class FaultTimingTest {
                 cluster.field, new Watch(cluster.field), cluster.system::quorum, plan, ofSeconds(3), folder, origin);
         Rehearsal.with(1)
                 .eachTakes((Invocation invocation) -> {
+                    if (invocation.thread() != Context.FAULTS) {
+                        lastRequestMillis = scheduler.nanos() / 1_000_000;
+                        return ofMillis(100);
+                    }
                     cluster.clock.pass(Duration.ofNanos(scheduler.nanos() - (cluster.clock.peek() - origin)));
                     faults.perform(invocation.function(), invocation.value());
                     return Duration.ofNanos(cluster.clock.peek() - origin - scheduler.nanos());
                 })
-                .run(onFaults(faults.operations(limit)), scheduler, interpreter -> {});
+                .run(
+                        together(
+                                onFaults(faults.operations(limit)),
+                                onClients(faults.limit(repeat(Operation.of("read")), limit))),
+                        scheduler,
+                        interpreter -> {});
         return Json.read(folder.faults(), FaultsRecord.class).faults();
     }
 
@@ -112,6 +128,20 @@ class FaultTimingTest {
                 .get(0);
         assertThat(window.began()).isEqualTo(window.injectStart());
         assertThat(window.drift()).matches("took 6\\.\\d s to take full effect");
+    }
+
+    @Test
+    void the_load_outlasts_its_time_limit_until_a_rolling_restart_is_over() {
+        cluster.system.asked = node -> cluster.clock.pass(ofSeconds(2));
+        Roll roll = new Roll(new TreeSet<>(cluster.names()));
+        run(FaultPlan.scheduled(List.of(new Scheduled(1, roll, ofSeconds(2), ofSeconds(1)))), ofSeconds(4));
+        assertThat(lastRequestMillis).isBetween(8_000L, 10_000L);
+    }
+
+    @Test
+    void the_load_ends_at_its_time_limit_during_a_fault_that_took_effect_at_once() {
+        run(FaultPlan.scheduled(List.of(new Scheduled(1, new Kill(N1), ofSeconds(8), ofSeconds(5)))), ofSeconds(10));
+        assertThat(lastRequestMillis).isBetween(9_800L, 10_000L);
     }
 
     private List<Window> briefKillAfter(Duration gap) {

@@ -158,9 +158,21 @@ public record PodScale() implements ApiKind {
             known = workload.pods().stream().map(ApiInjection::uid).toList();
             scale();
             await(
-                    "the added pod of " + workload.controller() + " did not become ready",
-                    () -> added().stream().anyMatch(Readiness::isPodReady));
-            added().forEach(this::prefer);
+                    "the added pod of " + workload.controller() + " neither became ready nor exited",
+                    () -> added().stream().anyMatch(pod -> Readiness.isPodReady(pod) || hasExited(pod)));
+            List<Pod> added = added();
+            added.forEach(this::prefer);
+            // The fault has taken effect even if the system rejects a member that it does not know.
+            found(
+                    true,
+                    "the added pod "
+                            + (added.stream().anyMatch(Up::hasExited) ? "started and exited" : "became ready"));
+        }
+
+        private static boolean hasExited(Pod pod) {
+            return pod.getStatus().getContainerStatuses().stream()
+                    .anyMatch(status ->
+                            status.getRestartCount() > 0 || status.getState().getTerminated() != null);
         }
 
         private List<Pod> added() {
