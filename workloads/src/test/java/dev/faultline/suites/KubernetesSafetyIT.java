@@ -144,6 +144,16 @@ class KubernetesSafetyIT {
     }
 
     @Test
+    void a_manifest_that_the_cluster_rejects_is_bad_input() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("etcd.yaml"), RunningEtcd.manifests().replace("port: 2380}]", "port: 238000}]"));
+
+        assertRefused(
+                start("run --system=" + file + " --settings=" + ETCD.resolve("faultline.yaml")),
+                "the cluster refuses Service etcd");
+    }
+
+    @Test
     void a_restart_waits_for_a_slow_graceful_shutdown() throws Exception {
         etcd.start(
                 RunningEtcd.OPT_IN,
@@ -207,6 +217,9 @@ class KubernetesSafetyIT {
         assertThat(etcd.ofPods("status.ephemeralContainerStatuses[*].state.running"))
                 .isEmpty();
         await().atMost(GUARANTEE).pollInterval(PACE).until(() -> etcd.ofPods(READINESS), "true true true"::equals);
+        assertThat(etcd.kubectl("exec etcd-0 -c etcd -- ps -e -o comm=").lines())
+                .as("the system has inherited no process of the tools, dead or alive")
+                .containsExactly("etcd", "ps");
         awaitNothingLeft();
     }
 
@@ -214,7 +227,9 @@ class KubernetesSafetyIT {
     void a_partition_a_pause_and_a_held_down_pod_end_within_a_minute_of_kill_9() throws Exception {
         Kubectl tester = startEtcd(RunningEtcd.OPT_IN);
         Harness run = injectThreeFaults(tester);
-        assertRefused(attach(tester, "--faults=pod-delete"), "is in use by the run");
+        Harness second = attach(tester, "--faults=pod-delete");
+        assertThat(second.exitCode()).as(second.output()).isEqualTo(255);
+        assertThat(second.output()).contains("is in use by the run");
 
         run.kill();
         long killed = System.nanoTime();

@@ -15,6 +15,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.cluster.RejectedInputException;
 import dev.faultline.replay.ExplainedFailures;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -75,8 +76,8 @@ final class SingleRun {
             Telling.verdict(console, test, folder, verdict, ResultsOption.addedTo(test.command(), results));
             code.set(ExitCode.of(verdict.verdict(), test.expect()));
             return verdict;
-        } catch (MonitoringException e) {
-            throw e; // Only the running Prometheus could find this mistake in the arguments.
+        } catch (MonitoringException | RejectedInputException e) {
+            throw e; // Only the running Prometheus or the Kubernetes cluster could find this mistake in the arguments.
         } catch (IllegalArgumentException e) {
             // Arguments were looked at before; from here on it is the harness that failed.
             throw new IllegalStateException(e.getMessage(), e);

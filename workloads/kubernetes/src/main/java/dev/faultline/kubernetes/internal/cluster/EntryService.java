@@ -1,6 +1,5 @@
 package dev.faultline.kubernetes.internal.cluster;
 
-import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -19,8 +18,8 @@ final class EntryService {
     static void route(Site site, String name, List<PodNode> nodes) {
         Service service = site.client().services().withName(name).get();
         if (service == null || !ServiceAddress.hasAddress(service)) {
-            throw new ProviderException(
-                    "service: must be a Service that has a cluster IP, which " + name + " is not", null);
+            throw new RejectedInputException(
+                    "service: must be a Service that has a cluster IP, which " + name + " is not");
         }
         requireOnlyPodsOf(
                 nodes.stream().map(PodNode::controller).toList(),
@@ -42,7 +41,7 @@ final class EntryService {
             }
         }
         if (routed == 0) {
-            throw new ProviderException("service: " + name + " leads to the client port of no node", null);
+            throw new RejectedInputException("service: " + name + " leads to the client port of no node");
         }
     }
 
@@ -54,10 +53,9 @@ final class EntryService {
                     && !"Succeeded".equals(phase)
                     && !"Failed".equals(phase)
                     && controllers.stream().noneMatch(controller -> PodWatch.belongs(pod, controller))) {
-                throw new ProviderException(
+                throw new RejectedInputException(
                         "service: " + service.getMetadata().getName() + " also selects the pod " + PodWatch.name(pod)
-                                + ", which is not a node of the test; add its workload to --system, or use another Service",
-                        null);
+                                + ", which is not a node of the test; add its workload to --system, or use another Service");
             }
         }
     }

@@ -95,10 +95,9 @@ final class RunNamespace implements AutoCloseable {
                     keep(() -> anywhere.resource(created).delete());
                 }
             } catch (KubernetesClientException e) {
-                throw new ProviderException(
-                        "--system: the cluster refuses " + object.getKind() + " "
-                                + object.getMetadata().getName() + ": " + reason(e),
-                        e);
+                String message = "--system: the cluster refuses " + object.getKind() + " "
+                        + object.getMetadata().getName() + ": " + reason(e);
+                throw e.getCode() / 100 == 4 ? new RejectedInputException(message) : new ProviderException(message, e);
             }
         }
     }

@@ -23,13 +23,16 @@ final class ToolsScript {
     private ToolsScript() {}
 
     static List<String> command(String role, int port, SshKey identity, String... more) {
-        try (InputStream in = Objects.requireNonNull(ToolsScript.class.getResourceAsStream("tools.sh"))) {
+        List<String> command = new ArrayList<>(List.of("perl", "-e", text("init.pl"), "bash", "-c", text("tools.sh")));
+        command.addAll(List.of("faultline", role, Integer.toString(port), identity.publicKey()));
+        command.addAll(List.of(more));
+        return command;
+    }
+
+    private static String text(String resource) {
+        try (InputStream in = Objects.requireNonNull(ToolsScript.class.getResourceAsStream(resource))) {
             // In a container's command, Kubernetes reads $$ as $ and $(NAME) as a variable.
-            String script = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("$", "$$");
-            List<String> command = new ArrayList<>(
-                    List.of("bash", "-c", script, "faultline", role, Integer.toString(port), identity.publicKey()));
-            command.addAll(List.of(more));
-            return command;
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("$", "$$");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
