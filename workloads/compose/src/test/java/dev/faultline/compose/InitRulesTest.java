@@ -141,6 +141,10 @@ class InitRulesTest {
         Consul's agents | s: {image: consul, command: agent -server}, a: {image: consul, command: agent -join s -config-dir /c} | calls: [s]
         a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
         a database that the program never names | api: {build: web, ports: [8000]}, mq: {image: rabbitmq} | without faults: mq.
+        a script that a variable names | m: {image: mongo, command: --replSet rs, environment: [RUN=/setup.js], volumes: ['./setup.js:/setup.js']} \
+          | # Guess: once is not needed
+        a login without TLS | es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw, xpack.security.enabled=true]} \
+          | peer-ports: 9300 client: http://
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {

@@ -58,13 +58,14 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         }
         if (url.startsWith("http")) {
             lines.comment(PROBE_ONLY);
-        } else if (url.startsWith("jdbc:")
+        }
+        if (url.startsWith("jdbc:")
                 && served.members.stream().anyMatch(one -> one.text().contains("certs-dir"))) {
             lines.comment(
                     "To do: add the connection settings that the server requires, such as password, sslmode and sslrootcert.");
         } else if (credentials.lacksPassword(url)) {
             lines.warn("Fill in the settings user and password as the server requires. Its settings have no password.");
-        } else {
+        } else if (!url.startsWith("http")) {
             lines.comment("The client: a URL for a built-in client, or a command as a list of strings.");
         }
         lines.guessed("client", credentials.in(url), "the servers accept this client and its login, if any.");

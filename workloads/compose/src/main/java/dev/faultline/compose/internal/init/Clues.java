@@ -88,7 +88,8 @@ final class Clues {
         Stream.of("RUN", "COPY")
                 .forEach(kind -> dockerfile.arguments(kind).forEach(words -> lines.add(kind + " " + words)));
         ConfigFiles.mounts(at).forEach(mount -> lines.add("mount " + mount.target()));
-        this.files = ConfigFiles.of(at, builder, top, command);
+        this.files = ConfigFiles.of(
+                at, builder, top, command + " " + Environment.variables(at).values());
         Stream.concat(files.stream().map(ConfigFiles::read), ConfigFiles.inline(at, top))
                 .flatMap(ConfigFiles::lines)
                 .forEach(lines::add);

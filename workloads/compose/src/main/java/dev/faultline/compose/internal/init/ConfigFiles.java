@@ -27,7 +27,10 @@ final class ConfigFiles {
 
     private ConfigFiles() {}
 
-    /** The mounted files, the files of {@code configs}, and those that the Dockerfile copies. */
+    /** The mounted files, the files of {@code configs}, and those that the Dockerfile copies.
+     *
+     * @param command its command and the values of its variables, which name the scripts that it runs
+     */
     static List<Path> of(Setting service, Setting builder, Setting top, String command) {
         List<Path> files = new ArrayList<>();
         for (MountPoint mount : mounts(service)) {

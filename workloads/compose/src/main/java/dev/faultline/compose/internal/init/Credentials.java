@@ -32,7 +32,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     private static final Pattern OF_REDIS =
             Pattern.compile("--requirepass\\s+(?:\"([^\"]+)\"|'([^']+)'|((?:\\$\\{[^}]*}|[^\\s\"'])++))");
     private static final Pattern LOGIN = Pattern.compile(
-            "requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|--pass |keyFile|authorization(?:: enabled| ?\\{)");
+            "requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|--pass |keyFile|security.enabled(?:=|: )true|authorization(?:: enabled| ?\\{)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+).*");
     private static final Pattern OF_ADMINISTRATOR =
             Pattern.compile("(?!.*REPL)(?:\\w+_)?(?:SU|SUPER_?USER|POSTGRES|PG)_?(?:PASS|PASSWD|PASSWORD|PWD)");

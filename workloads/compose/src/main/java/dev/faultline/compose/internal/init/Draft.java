@@ -227,12 +227,15 @@ public final class Draft {
         guess.setup().ifPresent(service -> {
             lines.guessed("once", "{service: " + service.name() + "}", "it sets up the running nodes and exits.");
         });
-        if (guess.setupSteps().isEmpty()) {
-            guess.tiers().stream()
-                    .flatMap(tier -> setupComment(tier).stream())
-                    .min(Comparator.comparing(comment -> comment.startsWith("Guess")))
-                    .ifPresent(lines::comment);
-        }
+        guess.tiers().stream()
+                .flatMap(tier -> setupComment(tier).stream())
+                .min(Comparator.comparing(comment -> comment.startsWith("Guess")))
+                .filter(comment -> guess.setup().isEmpty())
+                .map(comment -> guess.setupSteps().isEmpty() || comment.startsWith("Guess")
+                        ? comment
+                        : "Guess: once is not needed, because "
+                                + guess.setupSteps().get(0).name() + " sets up the servers.")
+                .ifPresent(lines::comment);
     }
 
     /** Several servers of any product get a comment, so that a missing step never goes unnoticed. */

@@ -22,8 +22,8 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     private static final Pattern OWN_PROGRAM =
             Pattern.compile("(?m)^(?:image [^/\\n]*$|SPRING_DATA|ASPNETCORE_|NODE_ENV=|RAILS_ENV=|DJANGO_|FLASK_)");
 
-    private static final Pattern JOINS =
-            Pattern.compile("(?i)join|seed|discovery|peer|cluster|quorum|raft|\\{\\d+\\.\\.\\.");
+    private static final Pattern JOINS = Pattern.compile(
+            "(?i)join|seed|discovery|peer|cluster(?:ed|[._-](?:with|nodes|formation|name))|_servers|quorum|raft|\\{\\d+\\.\\.\\.");
 
     static Guess of(List<Clues> services) {
         List<Clues> running =
@@ -172,7 +172,7 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return tier.words("joins-with").isEmpty()
                 ? tier.relatesTo(tier, Clues::hasAddressOf)
                         || tier.members.stream().anyMatch(one -> one.says(JOINS))
-                : mentions(tier.words("joins-with")) || mentions(tier.words("votes-with"));
+                : mentions(tier.words("joins-with"));
     }
 
     boolean isSharded(Tier tier) {

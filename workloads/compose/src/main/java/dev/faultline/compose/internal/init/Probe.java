@@ -124,7 +124,10 @@ record Probe(String path, String host, String evidence, int rank) {
     /** A route with an id counts only if a script inserts rows, which then usually include the id 1. */
     private static Stream<Probe> routes(Tier tier, Guess guess) {
         Clues service = tier.first();
-        boolean alone = guess.tiers().stream().filter(Tier::isApplication).count() == 1;
+        boolean alone = guess.tiers().stream()
+                .filter(Tier::isApplication)
+                .allMatch(other -> other.equals(tier)
+                        || (other.first().fullImage().equals(service.fullImage()) && !service.isBuilt()));
         List<String> paths = Stream.concat(Stream.of(service.sources()), service.otherSources(alone))
                 .filter(sources -> !tier.isStore() && !tier.isStatic())
                 .map(sources -> Endpoints.in(sources, service.text()))
@@ -161,6 +164,7 @@ record Probe(String path, String host, String evidence, int rank) {
         boolean server = tier.isStatic()
                 || service.image().matches(".*(?:nginx|httpd|whoami|hello|echo).*")
                 || service.command().contains("http.server")
+                || service.program().contains("class HomeController : Controller")
                 || service.dockerfile().stream()
                         .anyMatch(file -> Stream.of("src/main/resources/static", "wwwroot")
                                 .anyMatch(root -> Files.exists(file.resolveSibling(root + "/index.html"))))
