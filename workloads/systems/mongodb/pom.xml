@@ -12,7 +12,7 @@
 
   <artifactId>faultline-mongodb</artifactId>
   <name>Faultline MongoDB</name>
-  <description>Clients for MongoDB in Compose files.</description>
+  <description>Tests MongoDB as a replica set and as a sharded cluster, and has its clients for Compose files.</description>
 
   <dependencies>
     <dependency>

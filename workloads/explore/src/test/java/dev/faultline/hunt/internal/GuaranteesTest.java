@@ -14,6 +14,9 @@ import dev.faultline.hunt.internal.Scope.Check;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.reference.ReferenceSystem;
 import dev.faultline.workloads.append.Append;
+import dev.faultline.workloads.atomic.AtomicCommit;
+import dev.faultline.workloads.atomic.Index;
+import dev.faultline.workloads.atomic.Saga;
 import dev.faultline.workloads.txn.Ranges;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +83,7 @@ class GuaranteesTest {
     }
 
     private static List<String> workloadsOfProgram(String... named) {
-        List<Workload<?>> known = List.of(new Append(), new Ranges());
+        List<Workload<?>> known = List.of(new Append(), new Ranges(), new AtomicCommit(), new Saga(), new Index());
         return new Guarantees(List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3)
                 .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource()).checks().stream()
                         .map(Scope.Check::name)
@@ -88,8 +91,9 @@ class GuaranteesTest {
     }
 
     @Test
-    void a_client_program_gets_range_queries_only_on_request() {
+    void a_client_program_gets_range_queries_and_distributed_transactions_only_on_request() {
         assertThat(workloadsOfProgram()).containsExactly("append");
-        assertThat(workloadsOfProgram("ranges")).containsExactly("ranges");
+        assertThat(workloadsOfProgram("ranges", "atomic-commit", "saga", "index"))
+                .containsExactly("ranges", "atomic-commit", "saga", "index");
     }
 }

@@ -112,7 +112,6 @@ public final class ListCommand implements Callable<Integer> {
             }
             System.out.println(line);
         });
-        System.out.println();
         System.out.println("For details, add a name or a category: list etcd, list faults, list verdicts.");
     }
 

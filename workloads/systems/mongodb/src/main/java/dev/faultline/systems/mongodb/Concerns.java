@@ -29,7 +29,7 @@ record Concerns(Document write, Document read, Document transactionRead) {
                 new Document("level", options.get(TRANSACTION_READ.name())));
     }
 
-    /** Whether a read outside a transaction must return every acknowledged write. */
+    /** Whether a read of one document outside a transaction is linearizable. */
     static boolean areStrongest(Options options) {
         return isDefault(options, WRITE) && isDefault(options, READ);
     }

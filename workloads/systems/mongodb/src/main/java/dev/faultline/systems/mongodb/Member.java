@@ -24,7 +24,7 @@ import org.bson.Document;
  * transactions would retry a commit even if retries are turned off.
  */
 final class Member implements AutoCloseable {
-    private static final String DATABASE = "faultline";
+    static final String DATABASE = "faultline";
     static final String ADMIN = "admin";
 
     final Concerns concerns;

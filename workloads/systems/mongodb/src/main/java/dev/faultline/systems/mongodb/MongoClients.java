@@ -39,9 +39,13 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
         return Concerns.OPTIONS;
     }
 
+    /**
+     * MongoDB guarantees linearizable reads only of single documents, and secondaries refuse them. So even with the
+     * strongest concerns, the final reads of a set only have to agree.
+     */
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        return Concerns.areStrongest(options) ? ReadGuarantee.FRESH : ReadGuarantee.MAY_BE_STALE;
+        return Concerns.areStrongest(options) ? ReadGuarantee.UNKNOWN : ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override

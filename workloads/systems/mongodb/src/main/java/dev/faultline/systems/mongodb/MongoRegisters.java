@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Registers as documents. A compare-and-set is an update whose filter names the expected value. */
 record MongoRegisters(Member member) implements Registers {
-    private static final String REGISTERS = "registers";
+    static final String REGISTERS = "registers";
     private static final String VALUE = "value";
 
     @Override

@@ -7,7 +7,7 @@ import org.bson.Document;
 
 /** A set as a collection with one document for each element. */
 record MongoSets(Member member) implements Sets {
-    private static final String ELEMENTS = "elements";
+    static final String ELEMENTS = "elements";
 
     @Override
     public void add(long element) throws Exception {

@@ -1,4 +1,4 @@
-/** Clients for the members of a MongoDB replica set. */
+/** MongoDB as a replica set and as a sharded cluster, and its clients. */
 @NullMarked
 package dev.faultline.systems.mongodb;
 

@@ -34,7 +34,7 @@ public final class Manager {
         private final Database database;
 
         Recovery(String address) {
-            this.database = new Database(address);
+            this.database = new Database(address, xid -> {});
         }
 
         @Override

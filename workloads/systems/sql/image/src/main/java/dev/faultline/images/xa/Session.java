@@ -17,21 +17,30 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import javax.transaction.xa.Xid;
 
 /**
  * One client's requests, a line each. {@code N SQL} runs a statement on database N in the client's transaction, and begins
  * one if there is none. {@code commit} commits it, and closing the connection rolls it back. The reply is {@code ok} and the values that the
  * statement returned, {@code fail} and a reason if the transaction is rolled back, or {@code unknown} and a reason.
+ * {@code crash MILLIS} arms the {@link Failpoint} for that long, and gets a reply only if no transaction reaches it.
  */
 final class Session implements Runnable {
+    private static final String CRASH = "crash ";
+
     private final TransactionManager manager = com.arjuna.ats.jta.TransactionManager.transactionManager();
     private final Socket client;
     private final List<Database> databases;
     private final Set<Database> enlisted = new HashSet<>();
 
+    /** The databases that the transaction has changed, until the first of them commits. */
+    private final Set<Database> written = new HashSet<>();
+
     Session(Socket client, List<String> addresses) {
         this.client = client;
-        this.databases = addresses.stream().map(Database::new).toList();
+        this.databases = addresses.stream()
+                .map(address -> new Database(address, this::committed))
+                .toList();
     }
 
     @Override
@@ -51,6 +60,10 @@ final class Session implements Runnable {
 
     private String reply(String request) {
         try {
+            if (request.startsWith(CRASH)) {
+                Failpoint.arm(Long.parseLong(request.substring(CRASH.length())));
+                return "fail no transaction wrote to both databases in time";
+            }
             if (!request.equals("commit")) {
                 return "ok " + String.join(" ", execute(request));
             }
@@ -70,10 +83,14 @@ final class Session implements Runnable {
         String[] parts = request.split(" ", 2);
         Database database = databases.get(Integer.parseInt(parts[0]));
         if (enlisted.isEmpty()) {
+            written.clear();
             manager.begin();
         }
         if (enlisted.add(database) && !manager.getTransaction().enlistResource(database.resource())) {
             throw new SQLException("database " + parts[0] + " did not join the transaction");
+        }
+        if (parts[1].startsWith("INSERT")) {
+            written.add(database);
         }
         return database.execute(parts[1]);
     }
@@ -84,6 +101,13 @@ final class Session implements Runnable {
             enlisted.clear();
             manager.commit();
         }
+    }
+
+    private void committed(Xid xid) {
+        if (written.size() > 1) {
+            Failpoint.reach(xid);
+        }
+        written.clear();
     }
 
     /** Ends the transaction and drops the connections, which may be broken. */

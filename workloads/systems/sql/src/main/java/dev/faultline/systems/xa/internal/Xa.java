@@ -11,6 +11,8 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.store.ShardMap;
+import dev.faultline.harness.system.Action;
+import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.NodeRange;
@@ -37,6 +39,7 @@ public final class Xa
         implements SystemUnderTest,
                 Killable,
                 Pausable,
+                HasLeader,
                 HasLogPatterns,
                 Sharded,
                 ReadGuarantee.Stated,
@@ -93,7 +96,7 @@ public final class Xa
         return new Topology(
                 members,
                 List.of(
-                        new Topology.Group("manager", manager, 1, List.of("db"), false),
+                        new Topology.Group("manager", manager, 1, List.of("db"), true),
                         new Topology.Group("db", nodes.subList(1, nodes.size()), XaClient.DATABASES, List.of(), false)),
                 manager);
     }
@@ -188,19 +191,66 @@ public final class Xa
         return common.ignore("FATAL: (?:the database system is |terminating connection )");
     }
 
+    /** The manager, which coordinates all transactions and has no standby. */
+    @Override
+    public Optional<Node> leader(Cluster cluster) {
+        return Optional.of(cluster.node(MANAGER));
+    }
+
+    @Override
+    public List<Action> actions() {
+        Action.Step crash = (node, cluster, timeout) -> {
+            try (XaClient client = client(node, timeout)) {
+                client.crashBetweenCommits();
+                return "crashed the manager";
+            }
+        };
+        return List.of(Action.fault("crash-mid-commit", crash)
+                .about("crashes the manager when one database has committed a transaction and the other has not")
+                .onLeader()
+                .stoppingNode()
+                .proof((node, cluster, timeout) -> halfCommitted(node, cluster)));
+    }
+
+    /** Checks that the manager is down, and that the transaction in which it crashed is prepared on exactly one database. */
+    private String halfCommitted(Node manager, Cluster cluster) throws SQLException {
+        if (process(manager).isPresent()) {
+            throw new IllegalStateException("the manager is still running");
+        }
+        String name = manager.shell()
+                .script("sed -n 's/^crashing between the commits of //p' " + LOG + " | tail -n 1")
+                .orThrow()
+                .strip();
+        List<String> waiting = new ArrayList<>();
+        for (int i = 1; i < NAMES.size(); i++) {
+            try (Connection connection = connect(cluster.nodes().get(i))) {
+                if (column(connection, XaClient.IN_DOUBT).contains(name)) {
+                    waiting.add(NAMES.get(i));
+                }
+            }
+        }
+        if (waiting.size() != 1) {
+            throw new IllegalStateException("the transaction is prepared on " + waiting.size() + " databases");
+        }
+        return "found the transaction still prepared on " + waiting.get(0) + " only";
+    }
+
     @Override
     public Status shardStatus(Node node) throws SQLException {
         if (isManager(node)) {
             return new Status(MAP, Set.of(), Set.of());
         }
-        String url = "jdbc:postgresql://" + node.endpoint(PORT)
-                + "/postgres?user=postgres&sslmode=disable&gssEncMode=disable&connectTimeout=1&socketTimeout=1";
-        try (Connection connection = DriverManager.getConnection(url)) {
+        try (Connection connection = connect(node)) {
             return new Status(
                     null,
                     column(connection, XaClient.IN_DOUBT),
                     column(connection, "SELECT pid || '@' || waitstart FROM pg_locks WHERE waitstart IS NOT NULL"));
         }
+    }
+
+    private static Connection connect(Node database) throws SQLException {
+        return DriverManager.getConnection("jdbc:postgresql://" + database.endpoint(PORT)
+                + "/postgres?user=postgres&sslmode=disable&gssEncMode=disable&connectTimeout=1&socketTimeout=1");
     }
 
     private static Set<String> column(Connection connection, String sql) throws SQLException {

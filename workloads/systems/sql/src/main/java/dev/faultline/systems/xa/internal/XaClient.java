@@ -68,6 +68,15 @@ final class XaClient implements AtomicCommits, Transactions {
         return values;
     }
 
+    /** Makes the manager crash between the two commits of the next transaction that writes to both databases. */
+    void crashBetweenCommits() throws DefiniteFailure, IOException {
+        try {
+            request("crash " + timeoutMillis / 2);
+        } catch (EOFException crashed) {
+            // The manager replies only if it has not crashed.
+        }
+    }
+
     @Override
     public void commit(long id, List<Long> keys) throws Exception {
         for (long key : keys) {
