@@ -1,13 +1,16 @@
 package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +42,14 @@ class KubernetesApiFaultsIT {
                 directory, "run --seed=1 --rate=30 --system=" + system + " --schedule=" + schedule + " " + options);
         run.exitCode();
         return run;
+    }
+
+    /** The etcd example with a change to its manifest. */
+    private Path etcd(UnaryOperator<String> change) throws IOException {
+        Path system = Files.createDirectory(directory.resolve("etcd"));
+        Files.copy(ETCD.resolve("faultline.yaml"), system.resolve("faultline.yaml"));
+        Files.writeString(system.resolve("etcd.yaml"), change.apply(Files.readString(ETCD.resolve("etcd.yaml"))));
+        return system;
     }
 
     private static Path shop() throws IOException, InterruptedException {
@@ -83,11 +94,7 @@ class KubernetesApiFaultsIT {
 
     @Test
     void a_restart_by_the_liveness_probe_is_an_effect_of_the_pause() throws Exception {
-        Path system = Files.createDirectory(directory.resolve("etcd"));
-        Files.copy(ETCD.resolve("faultline.yaml"), system.resolve("faultline.yaml"));
-        Files.writeString(
-                system.resolve("etcd.yaml"),
-                Files.readString(ETCD.resolve("etcd.yaml")).replace("periodSeconds: 10", "periodSeconds: 2"));
+        Path system = etcd(text -> text.replace("periodSeconds: 10", "periodSeconds: 2"));
         Harness run = run(system, "--time-limit=45", """
                 {"atMillis": 10000, "holdMillis": 25000, "kind": "pause", "targets": ["n2"]}""");
 
@@ -125,5 +132,31 @@ class KubernetesApiFaultsIT {
                 .filteredOn(line -> line.contains("kubernetes:Killing"))
                 .hasSize(2)
                 .allMatch(line -> Long.parseLong(line.replaceFirst("\\D*(\\d+).*", "$1")) < 35e9);
+    }
+
+    @Test
+    void the_next_run_removes_what_a_killed_run_has_created_outside_its_namespace() throws Exception {
+        Kubectl admin = Kubectl.of(KUBERNETES.cluster());
+        Path system = etcd(text -> text + """
+            ---
+            {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: etcd-extra}}
+            ---
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: etcd-extra, namespace: default}}
+            """);
+        String command = "run --system=" + system + " --faults=pod-evict --allow=cluster-wide";
+        String extras = "get clusterrole,configmap --field-selector=metadata.name=etcd-extra --output=name";
+        assertThat(KUBERNETES.run(directory, 254, command).output()).contains("ConfigMap etcd-extra in default");
+
+        Harness killed = KUBERNETES.start(directory, command + ",namespace/default");
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> admin.run(extras).lines().count() == 2);
+        } finally {
+            killed.kill();
+        }
+        Harness next = KUBERNETES.run(directory, 0, command + ",namespace/default --time-limit=15 --safety-only");
+
+        assertThat(next.output()).contains("leftovers of an aborted run");
+        assertThat(admin.run(extras)).isEmpty();
     }
 }

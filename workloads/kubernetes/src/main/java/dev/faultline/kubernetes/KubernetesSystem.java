@@ -84,7 +84,7 @@ public final class KubernetesSystem {
         return this;
     }
 
-    /** Allows {@code cluster-wide} objects in the manifests. */
+    /** Lets the manifests have {@code cluster-wide} objects, or objects in {@code namespace/NAME}. */
     public KubernetesSystem allow(String reach) {
         allowed.add(reach);
         return this;

@@ -75,7 +75,7 @@ final class KubernetesOptions {
             defaultValue = "",
             paramLabel = "WHAT,...",
             description =
-                    "Lets the manifests have cluster-wide objects, which are refused otherwise. The only value is cluster-wide.")
+                    "Lets the manifests have objects outside the run's namespace: cluster-wide, or namespace/NAME for another namespace.")
     String allowed = "";
 
     /** The options that were given, with paths from the top of the project or from the working directory. */

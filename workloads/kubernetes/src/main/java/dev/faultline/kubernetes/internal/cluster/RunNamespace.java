@@ -90,9 +90,10 @@ final class RunNamespace implements AutoCloseable {
         guard.check(objects, name);
         for (HasMetadata object : objects) {
             try {
-                HasMetadata created = client().resource(object).create();
-                if (guard.outlives(object)) {
-                    keep(() -> anywhere.resource(created).delete());
+                if (guard.isBeyond(object, name)) {
+                    createOutside(object);
+                } else {
+                    client().resource(object).create();
                 }
             } catch (KubernetesClientException e) {
                 String message = "--system: the cluster refuses " + object.getKind() + " "
@@ -100,6 +101,14 @@ final class RunNamespace implements AutoCloseable {
                 throw e.getCode() / 100 == 4 ? new RejectedInputException(message) : new ProviderException(message, e);
             }
         }
+    }
+
+    /** The run's namespace owns the object, so Kubernetes removes it with that namespace even if this process is killed. */
+    private void createOutside(HasMetadata object) {
+        Leftovers.awaitRemoval(anywhere, object, clock);
+        object.addOwnerReference(anywhere.namespaces().withName(name).require());
+        HasMetadata created = anywhere.resource(object).create();
+        keep(() -> anywhere.resource(created).delete());
     }
 
     /** What the API server said, in one line. */

@@ -1,14 +1,17 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Removes the namespaces that dead runs had created. A namespace whose run still sends heartbeats is left alone. */
 public final class Leftovers {
@@ -21,6 +24,8 @@ public final class Leftovers {
     /** A run creates its ledger right after its namespace. The rest of this time allows for a wrong clock. */
     private static final Duration WITHOUT_LEDGER = Duration.ofMinutes(10);
 
+    private static final Duration TO_GO = Duration.ofMinutes(3);
+
     private Leftovers() {}
 
     /** Returns the names of the removed namespaces. It waits for the watchdog of a run that has died only just now. */
@@ -32,6 +37,21 @@ public final class Leftovers {
         return AllAtOnce.map(ours, namespace -> removeIfDead(client, namespace, clock)).stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Waits for as long as an object of this name belongs to the deleted namespace of an earlier run, and so is about to go. */
+    public static void awaitRemoval(KubernetesClient client, HasMetadata object, Clock clock) {
+        Await.until(
+                clock,
+                TO_GO,
+                Duration.ofMillis(500),
+                () -> Stream.ofNullable(client.resource(object).get())
+                        .flatMap(existing -> existing.getMetadata().getOwnerReferences().stream())
+                        .filter(owner -> owner.getKind().equals("Namespace")
+                                && owner.getName().startsWith(PREFIX))
+                        .map(owner ->
+                                client.namespaces().withName(owner.getName()).get())
+                        .noneMatch(namespace -> namespace == null || namespace.isMarkedForDeletion()));
     }
 
     private static Optional<String> removeIfDead(KubernetesClient client, Namespace namespace, Clock clock) {

@@ -9,12 +9,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Rejects manifests that reach beyond the run's own namespace. The user can allow only cluster-wide objects. */
+/** Rejects manifests that reach beyond the run's own namespace, unless the user allows that. */
 public final class ManifestGuard {
     public static final String CLUSTER_WIDE = "cluster-wide";
 
     private static final String OPTION = "--allow";
-    private static final List<String> WORDS = List.of(CLUSTER_WIDE);
+    private static final String NAMESPACE = "namespace/";
     private static final int NAMED_MAX = 5;
 
     private final List<String> allowed;
@@ -26,8 +26,8 @@ public final class ManifestGuard {
      */
     ManifestGuard(List<String> allowed, Predicate<HasMetadata> customIsNamespaced) {
         for (String word : allowed) {
-            if (!WORDS.contains(word)) {
-                throw Words.unknown(OPTION, "permission", word, WORDS);
+            if (!word.matches(CLUSTER_WIDE + "|" + NAMESPACE + "[a-z0-9-]+")) {
+                throw Words.unknown(OPTION, "permission", word, List.of(CLUSTER_WIDE, NAMESPACE + "NAME"));
             }
         }
         this.allowed = List.copyOf(allowed);
@@ -64,17 +64,19 @@ public final class ManifestGuard {
         }
         reject(
                 "objects of other namespaces",
-                "remove them, or their metadata.namespace",
+                "remove them or their metadata.namespace, or pass " + OPTION + " " + NAMESPACE + "NAME",
                 objects.stream()
                         .filter(object -> isNamespaced(object) && isOutside(object, namespace))
+                        .filter(object -> !allowed.contains(
+                                NAMESPACE + object.getMetadata().getNamespace()))
                         .map(object ->
                                 title(object) + " in " + object.getMetadata().getNamespace())
                         .toList());
     }
 
-    /** Whether the object is not removed together with the run's namespace. */
-    public boolean outlives(HasMetadata object) {
-        return !isNamespaced(object);
+    /** Whether the object does not live in this namespace. */
+    public boolean isBeyond(HasMetadata object, String namespace) {
+        return !isNamespaced(object) || isOutside(object, namespace);
     }
 
     private boolean isNamespaced(HasMetadata object) {
@@ -83,7 +85,8 @@ public final class ManifestGuard {
                 : object instanceof Namespaced;
     }
 
-    private static boolean isOutside(HasMetadata object, String namespace) {
+    /** Whether the object names a namespace other than this one. */
+    public static boolean isOutside(HasMetadata object, String namespace) {
         String own = object.getMetadata() == null ? null : object.getMetadata().getNamespace();
         return own != null && !own.isEmpty() && !own.equals(namespace);
     }

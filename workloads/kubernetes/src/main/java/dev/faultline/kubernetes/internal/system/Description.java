@@ -1,5 +1,6 @@
 package dev.faultline.kubernetes.internal.system;
 
+import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
@@ -54,10 +55,23 @@ public record Description(ForeignServices settings, Subject subject) {
         Project project = new Project(
                 nameOf(path), Objects.requireNonNull(usual.toAbsolutePath().getParent()), environment);
         return of(
-                objects,
+                ofOwnNamespace(objects),
                 namespace -> Manifests.read(path, values, namespace),
                 project,
                 settings.or(() -> Optional.of(usual).filter(Files::exists)));
+    }
+
+    /** Only pods in the run's namespace can be nodes. */
+    private static List<HasMetadata> ofOwnNamespace(List<HasMetadata> objects) {
+        List<HasMetadata> workloads = objects.stream().filter(object -> PodSet.of(object).isPresent()).toList();
+        List<HasMetadata> own = workloads.stream()
+                .filter(object -> !ManifestGuard.isOutside(object, Subject.SOME_NAMESPACE))
+                .toList();
+        if (own.isEmpty() && !workloads.isEmpty()) {
+            throw new IllegalArgumentException("--system: the workloads to test must run in the namespace that Faultline creates;"
+                    + " remove metadata.namespace from " + workloads.get(0).getKind() + " " + workloads.get(0).getMetadata().getName());
+        }
+        return own;
     }
 
     /** Reads the workloads that {@link #namesRunning} accepts. */

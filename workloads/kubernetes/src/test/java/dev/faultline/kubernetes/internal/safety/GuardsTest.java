@@ -54,12 +54,13 @@ class GuardsTest {
     }
 
     @Test
-    void otherNamespacesCannotBeAllowed() {
+    void eachOtherNamespaceMustBeAllowedByName() {
         List<HasMetadata> objects = objects(SERVICE.formatted(", namespace: payments"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> allowing("cluster-wide").check(objects, "run"))
+                .isThrownBy(() -> allowing("cluster-wide", "namespace/monitoring").check(objects, "run"))
                 .withMessageContaining("(Service web in payments)")
-                .withMessageEndingWith("metadata.namespace");
+                .withMessageEndingWith("--allow namespace/NAME");
+        allowing("namespace/payments").check(objects, "run");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> allowing("other-namespaces"))
                 .withMessageContaining("cluster-wide");

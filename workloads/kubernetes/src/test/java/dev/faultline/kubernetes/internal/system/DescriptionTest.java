@@ -70,6 +70,17 @@ class DescriptionTest {
     }
 
     @Test
+    void aWorkloadOfAnotherNamespaceIsNoNode() throws IOException {
+        String elsewhere = workload("Deployment", "agent, namespace: monitoring", 1, 9100, "");
+
+        assertThat(read(elsewhere + workload("StatefulSet", "etcd", 1, 2379, ""), CLIENT).subject().controllers())
+                .containsOnlyKeys("etcd");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(elsewhere, CLIENT))
+                .withMessageEndingWith("remove metadata.namespace from Deployment agent");
+    }
+
+    @Test
     void anAnnotationCanHoldTheSettings() throws IOException {
         String annotation = Description.ANNOTATION + ": \"{client: 'etcd://{host}:{port}', service: front}\"";
 
