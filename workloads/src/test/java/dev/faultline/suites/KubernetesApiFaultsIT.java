@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,23 @@ class KubernetesApiFaultsIT {
     }
 
     @Test
+    void network_faults_reach_a_pod_that_has_a_new_address() throws Exception {
+        Harness run = run(ETCD, "--time-limit=45 --safety-only", """
+                {"atMillis": 2000, "holdMillis": 1000, "kind": "pod-delete", "targets": ["n1"]},
+                {"atMillis": 30000, "holdMillis": 5000, "kind": "partition", "shape": "one", "targets": ["n1"],
+                 "sides": [["n1"], ["n2", "n3"]]}""");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        Map<?, ?> pods = (Map<?, ?>) proof(run, 0).measurements().get("n1");
+        assertThat(address(pods.get("newPod"))).isNotEqualTo(address(pods.get("oldPod")));
+        assertThat(proof(run, 1).proved()).isTrue();
+    }
+
+    private static String address(Object pod) {
+        return pod.toString().replaceFirst(".* at (\\S+) on .*", "$1");
+    }
+
+    @Test
     void a_restart_by_the_liveness_probe_is_an_effect_of_the_pause() throws Exception {
         Path system = etcd(text -> text.replace("periodSeconds: 10", "periodSeconds: 2"));
         Harness run = run(system, "--time-limit=45", """
@@ -120,18 +138,17 @@ class KubernetesApiFaultsIT {
         Harness run = run(
                 shop(),
                 "--values=" + SHOP.resolve(values)
-                        + " --workload=set --op-timeout=3s --time-limit=45 --objective=success-rate>=100%",
+                        + " --workload=set --op-timeout=3s --time-limit=5 --objective=success-rate>=100%",
                 """
                 {"atMillis": 3000, "holdMillis": 3000, "kind": "rollout-restart", "targets": ["app"]}""");
 
         assertThat(run.verdict().verdict()).as(run.output()).isEqualTo(verdict);
         assertThat(proof(run, 0).proved()).isTrue();
         assertThat(run.output()).doesNotContain("were lost");
-        assertThat(Files.readAllLines(run.folder().events()))
-                .as("the old pods were stopped under load")
-                .filteredOn(line -> line.contains("kubernetes:Killing"))
-                .hasSize(2)
-                .allMatch(line -> Long.parseLong(line.replaceFirst("\\D*(\\d+).*", "$1")) < 35e9);
+        assertThat(Files.readAllLines(run.folder().history()).stream().dropWhile(line -> !line.contains(":f :heal")))
+                .as("the load outlasted its time limit, and lasted until the end of the rollout")
+                .anyMatch(line -> line.contains(":f :add"));
+        assertThat(Files.readString(run.folder().report())).contains("Killing");
     }
 
     @Test
