@@ -14,7 +14,7 @@ call() {
     local reply
     reply=$(curl --silent --noproxy '*' --max-time 4 --cacert "$account/ca.crt" --write-out '\n%{http_code}' "${@:2}" \
         --header @<(echo "Authorization: Bearer $(< "$account/token")") \
-        "https://$host:$KUBERNETES_SERVICE_PORT$1?pretty=true")
+        "https://$host:$KUBERNETES_SERVICE_PORT$1?pretty=true") || reply=000 # A reply that is cut short has a status too.
     body=${reply%$'\n'*}
     status=${reply##*$'\n'}
 }
