@@ -76,8 +76,9 @@ abstract class ApiInjection implements Injection {
 
     final List<Workload> workloads(Collection<String> nodes) {
         return nodes.stream()
-                .map(node -> new Workload(cluster.client(), cluster.controller(node)))
+                .map(cluster::controller)
                 .distinct()
+                .map(controller -> new Workload(cluster.client(), controller))
                 .toList();
     }
 
