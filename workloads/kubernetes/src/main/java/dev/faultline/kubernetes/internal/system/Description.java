@@ -1,6 +1,5 @@
 package dev.faultline.kubernetes.internal.system;
 
-import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
@@ -8,6 +7,7 @@ import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.kubernetes.internal.cluster.Subject;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -63,13 +63,17 @@ public record Description(ForeignServices settings, Subject subject) {
 
     /** Only pods in the run's namespace can be nodes. */
     private static List<HasMetadata> ofOwnNamespace(List<HasMetadata> objects) {
-        List<HasMetadata> workloads = objects.stream().filter(object -> PodSet.of(object).isPresent()).toList();
+        List<HasMetadata> workloads =
+                objects.stream().filter(object -> PodSet.of(object).isPresent()).toList();
         List<HasMetadata> own = workloads.stream()
                 .filter(object -> !ManifestGuard.isOutside(object, Subject.SOME_NAMESPACE))
                 .toList();
         if (own.isEmpty() && !workloads.isEmpty()) {
-            throw new IllegalArgumentException("--system: the workloads to test must run in the namespace that Faultline creates;"
-                    + " remove metadata.namespace from " + workloads.get(0).getKind() + " " + workloads.get(0).getMetadata().getName());
+            throw new IllegalArgumentException(
+                    "--system: the workloads to test must run in the namespace that Faultline creates;"
+                            + " remove metadata.namespace from "
+                            + workloads.get(0).getKind() + " "
+                            + workloads.get(0).getMetadata().getName());
         }
         return own;
     }

@@ -57,7 +57,8 @@ class GuardsTest {
     void eachOtherNamespaceMustBeAllowedByName() {
         List<HasMetadata> objects = objects(SERVICE.formatted(", namespace: payments"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> allowing("cluster-wide", "namespace/monitoring").check(objects, "run"))
+                .isThrownBy(
+                        () -> allowing("cluster-wide", "namespace/monitoring").check(objects, "run"))
                 .withMessageContaining("(Service web in payments)")
                 .withMessageEndingWith("--allow namespace/NAME");
         allowing("namespace/payments").check(objects, "run");

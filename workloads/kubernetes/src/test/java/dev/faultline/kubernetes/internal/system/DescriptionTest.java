@@ -73,7 +73,9 @@ class DescriptionTest {
     void aWorkloadOfAnotherNamespaceIsNoNode() throws IOException {
         String elsewhere = workload("Deployment", "agent, namespace: monitoring", 1, 9100, "");
 
-        assertThat(read(elsewhere + workload("StatefulSet", "etcd", 1, 2379, ""), CLIENT).subject().controllers())
+        assertThat(read(elsewhere + workload("StatefulSet", "etcd", 1, 2379, ""), CLIENT)
+                        .subject()
+                        .controllers())
                 .containsOnlyKeys("etcd");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read(elsewhere, CLIENT))
