@@ -7,6 +7,7 @@ import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.store.FaultsRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds errors that no fault explains. Checkers skip operations with errors, so such errors can hide a loss or an outage. */
 final class UnexplainedErrors {
     private static final long FINAL_OUTAGE_NANOS_MAX = 5_000_000_000L;
+    private static final Pattern WRITES = Pattern.compile(":?(w|append)");
 
     private UnexplainedErrors() {}
 
@@ -42,10 +45,10 @@ final class UnexplainedErrors {
      * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
     static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers, Duration failover) {
-        return totalOutage(history, faults, answers).or(() -> stalledFunction(history, faults, answers, failover));
+        return totalOutage(history, faults, answers).or(() -> stalledKind(history, faults, answers, failover));
     }
 
-    private static Optional<String> stalledFunction(
+    private static Optional<String> stalledKind(
             History history, FaultsRecord faults, Set<String> answers, Duration failover) {
         long excused = faults.faults().isEmpty() ? 0 : failover.toNanos();
         for (List<Operation> errors : lastErrors(history, faults, answers)) {
@@ -55,7 +58,7 @@ final class UnexplainedErrors {
                 return Optional.of(String.format(
                         Locale.ROOT,
                         "no %s succeeded in its last %.1f s, although no fault was active; the last one ended with: %s",
-                        last.function(),
+                        kind(last),
                         nanos / 1e9,
                         last.error()));
             }
@@ -64,8 +67,8 @@ final class UnexplainedErrors {
     }
 
     /**
-     * For each function that once succeeded, its errors after both its last success and the last heal, if it had any. A
-     * refusal that also occurred before the first fault is left out, because it may be the system's normal answer.
+     * For each kind of operation that once succeeded, its errors after both its last success and the last heal, if it had
+     * any. A refusal is left out if its node refused in the same way just before the first fault, as a standby does.
      */
     private static List<List<Operation>> lastErrors(History history, FaultsRecord faults, Set<String> answers) {
         long firstFault = faults.faults().stream()
@@ -73,24 +76,37 @@ final class UnexplainedErrors {
                 .min()
                 .orElse(Long.MAX_VALUE);
         long healed = lastHeal(faults);
-        Set<String> usualRefusals = new HashSet<>();
+        Map<List<String>, Set<String>> usualRefusals = new HashMap<>();
         Map<String, List<Operation>> errors = new TreeMap<>();
         for (Operation operation : history.operations()) {
             Reply reply = Reply.to(operation, answers);
+            String kind = kind(operation);
             String error = String.valueOf(operation.error());
-            if (reply == Reply.REFUSED && operation.completedAt() < firstFault) {
-                usualRefusals.add(error);
+            Set<String> usual = usualRefusals.computeIfAbsent(List.of(node(operation), kind), any -> new HashSet<>());
+            if (operation.completedAt() < firstFault && reply.serves()) {
+                usual.clear();
+            } else if (operation.completedAt() < firstFault && reply == Reply.REFUSED) {
+                usual.add(error);
             }
             if (reply.serves()) {
-                errors.computeIfAbsent(operation.function(), function -> new ArrayList<>())
-                        .clear();
+                errors.computeIfAbsent(kind, any -> new ArrayList<>()).clear();
             } else if (operation.invokedAt() >= healed
-                    && errors.containsKey(operation.function())
-                    && (reply == Reply.UNKNOWN || !usualRefusals.contains(error))) {
-                errors.get(operation.function()).add(operation);
+                    && errors.containsKey(kind)
+                    && (reply == Reply.UNKNOWN || !usual.contains(error))) {
+                errors.get(kind).add(operation);
             }
         }
         return errors.values().stream().filter(list -> !list.isEmpty()).toList();
+    }
+
+    /** The function, except that transactions that write are a kind of their own. */
+    private static String kind(Operation operation) {
+        boolean writes = operation.argument() instanceof List<?> steps
+                && steps.stream()
+                        .anyMatch(step -> step instanceof List<?> parts
+                                && !parts.isEmpty()
+                                && WRITES.matcher(String.valueOf(parts.get(0))).matches());
+        return writes ? "writing " + operation.function() : operation.function();
     }
 
     private static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
@@ -131,10 +147,10 @@ final class UnexplainedErrors {
                     "no operation succeeded after the last fault was healed, so only the readiness check shows"
                             + " that the system recovered; raise --time-limit");
         }
-        Set<String> returned = served.stream().map(Operation::function).collect(Collectors.toSet());
+        Set<String> returned = served.stream().map(UnexplainedErrors::kind).collect(Collectors.toSet());
         return lastErrors(history, faults, answers).stream()
-                .map(errors -> errors.get(0).function())
-                .filter(function -> !returned.contains(function))
+                .map(errors -> kind(errors.get(0)))
+                .filter(kind -> !returned.contains(kind))
                 .findFirst()
                 .map(function ->
                         "every " + function + " after the last heal ended with an error, so the run does not show"

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,25 @@ class UnexplainedErrorsTest {
             assertThat(UnexplainedErrors.unseenReturn(history, faults, Set.of()))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void earlier_refusals_by_a_standby_or_at_the_start_do_not_excuse_the_primary() {
+        Recorded run = readOnlyUntil(12_000).failed(1, 200, 210, "write", 2).failed(0, 10, 20, "write", 2);
+        assertThat(finalOutage(run.history(), Recorded.faults(Recorded.proved()), Set.of()))
+                .isPresent();
+    }
+
+    @Test
+    void transactions_that_only_read_do_not_hide_those_that_write() {
+        List<?> write = List.of(List.of("r", 1, 1), List.of("append", 1, 2));
+        List<?> read = List.of(List.of("r", 1, 1));
+        Recorded run = new Recorded().ok(0, 100, 110, "txn", write, write);
+        for (long at = 2100; at < 12_000; at += 1000) {
+            run.failed(0, at, at + 1, "txn", write).ok(1, at + 2, at + 3, "txn", read, read);
+        }
+        assertThat(finalOutage(run.history(), Recorded.faults(Recorded.proved()), Set.of()))
+                .hasValueSatisfying(cause -> assertThat(cause).startsWith("no writing txn succeeded"));
     }
 
     @Test
