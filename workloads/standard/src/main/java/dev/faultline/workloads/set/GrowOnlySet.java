@@ -103,7 +103,7 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
 
     /**
      * If every node has to respond, reads are retried, because the last fault may have broken a client's connection.
-     * If all reads time out, one client of each node tries again, because many large reads at once can be too much.
+     * If reads time out and none succeeds, one client of each node tries again, because many large reads at once can be too much.
      */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
@@ -111,24 +111,29 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
         Generator reads = Demand.of(options) != Demand.ANY
                 ? untilOk(repeat(read).delay(ATTEMPTS_APART).limit(ATTEMPTS))
                 : once(read);
-        return new UnlessAnswered(eachThread(reads), Settling.onEachNode(shape, reads));
+        return new UnlessAnswered(eachThread(reads), Settling.onEachNode(shape, reads), false);
     }
 
-    /** Goes on with the fallback if none of the first operations got an answer. */
-    private record UnlessAnswered(Generator first, Generator fallback) implements Generator {
+    /** Goes on with the fallback if none of the first operations succeeded and one timed out. */
+    private record UnlessAnswered(Generator first, Generator fallback, boolean timedOut) implements Generator {
         @Override
         public Next next(Context context) {
             Next next = first.next(context);
             if (!(next instanceof Next.Done)) {
-                return next.within(rest -> new UnlessAnswered(rest, fallback));
+                return next.within(rest -> new UnlessAnswered(rest, fallback, timedOut));
             }
-            return context.free().equals(context.all()) ? fallback.next(context) : Next.awaitingCompletion(this);
+            if (!context.free().equals(context.all())) {
+                return Next.awaitingCompletion(this);
+            }
+            return timedOut ? fallback.next(context) : next;
         }
 
         @Override
         public Generator completed(Context context, Invocation invocation, Completion completion) {
             Generator rest = first.completed(context, invocation, completion);
-            return completion.outcome() == Completion.Outcome.INFO ? new UnlessAnswered(rest, fallback) : rest;
+            return completion.outcome() == Completion.Outcome.OK
+                    ? rest
+                    : new UnlessAnswered(rest, fallback, timedOut || completion.outcome() == Completion.Outcome.INFO);
         }
     }
 
