@@ -22,7 +22,7 @@ final class OptionGroups {
     private static final String OF_TESTS = """
         System: --system --client --image --workload --option --nodes --provider --latency --classpath
         Load: --time-limit --rate --open-loop --concurrency --op-timeout
-        Search: --start-rate --max-rate --step --at-least --cpus --steady-cpus --down
+        Search: --start-rate --max-rate --step --at-least --cpus --down
         Faults: --faults --targets --fault-interval --fault-hold --overlap --fault-limit --schedule
         Verdict: --expect --objective --baseline --tolerance --slow-after --recovery-time --safety-only --stop-on-violation
         Seeds and repetition: --seed --test-count --budget --stop-at-first --repeat-until --search --master --conf

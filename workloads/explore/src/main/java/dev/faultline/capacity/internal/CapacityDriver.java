@@ -52,17 +52,16 @@ public final class CapacityDriver implements LoadDriver {
             session.route(up.stream().filter(n -> entry.contains(n.name())).toList());
         }
         fault(session, "inject");
+        Double cpus = settings.cpus();
         try (MachineSpeed speed = MachineSpeed.sampled();
                 CpuMeter meter = new CpuMeter(inContainers ? up : List.of(), down.topology(), speed)) {
             steps.warmUp();
-            CpuLimit limit = new CpuLimit(
-                    settings,
-                    speed,
-                    cores -> cluster.each(up, node -> cluster.resources().limitCores(node, cores)));
-            limit.update();
-            result = steps.search(meter, limit::update, progress);
+            if (cpus != null) {
+                cluster.each(up, node -> cluster.resources().limitCores(node, cpus));
+            }
+            result = steps.search(meter, progress);
         }
-        if (settings.cpus() != null) {
+        if (cpus != null) {
             cluster.each(up, node -> cluster.resources().unlimit(node));
         }
         fault(session, "heal");

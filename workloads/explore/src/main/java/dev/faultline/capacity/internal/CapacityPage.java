@@ -39,8 +39,7 @@ public final class CapacityPage {
                 .text(" Workload " + record.workload() + ", objectives " + String.join(" and ", record.objectives())
                         + ", steps of " + Figures.number(record.stepSeconds()) + " s, at most " + record.concurrency()
                         + " requests in flight"
-                        + (cpus == null ? "" : ", each node capped at " + Figures.number(cpus) + " cores")
-                        + (record.steadyCpus() ? " at this machine's best speed." : "."))
+                        + (cpus == null ? "." : ", each node capped at " + Figures.number(cpus) + " cores."))
                 .close();
         for (Scenario scenario : record.scenarios()) {
             List<String> lines = record.summary(scenario);

@@ -23,7 +23,6 @@ public record CapacityRecord(
         List<String> objectives,
         @Nullable Double atLeast,
         @Nullable Double cpus,
-        boolean steadyCpus,
         double stepSeconds,
         int concurrency,
         String command,
@@ -50,7 +49,6 @@ public record CapacityRecord(
                 settings.objectives().stream().map(Object::toString).toList(),
                 settings.atLeast(),
                 settings.cpus(),
-                settings.steadyCpus(),
                 (double) settings.step().toMillis() / 1000,
                 test.shape().clients(),
                 command,
@@ -75,9 +73,9 @@ public record CapacityRecord(
                 .filter(Objects::nonNull)
                 .mapToLong(Long::longValue)
                 .summaryStatistics();
-        if (cpus != null && !steadyCpus && speed.getCount() > 0 && speed.getMax() - speed.getMin() > SPEED_RANGE_MAX) {
+        if (cpus != null && speed.getCount() > 0 && speed.getMax() - speed.getMin() > SPEED_RANGE_MAX) {
             lines.add("this machine ran at " + speed.getMin() + " to " + speed.getMax()
-                    + " % of its best speed, so a repeat may differ; --steady-cpus makes up for that");
+                    + " % of its best speed, so a repeat may differ");
         }
         if (!scenario.historyVerdict().equals("valid")) {
             lines.add("the history is " + scenario.historyVerdict() + ": " + scenario.historySentence());

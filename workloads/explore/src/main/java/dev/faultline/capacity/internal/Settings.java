@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step how long each rate is offered
  * @param cpus the cores that each node may use during the steps; null to leave the limits as they are
- * @param steadyCpus whether the limits rise while this machine is slower than at its best
  * @param atLeast the capacity that the system must have; null if it is only measured
  */
 public record Settings(
@@ -21,7 +20,6 @@ public record Settings(
         double maxRate,
         Duration step,
         @Nullable Double cpus,
-        boolean steadyCpus,
         @Nullable Double atLeast) {
     private static final int RATE_MAX = 100_000;
     private static final Duration STEP_MIN = Duration.ofSeconds(1);
@@ -43,8 +41,6 @@ public record Settings(
         }
         if (cpus != null) {
             require("--cpus", cpus, 0.01, 1024);
-        } else if (steadyCpus) {
-            throw new IllegalArgumentException("--steady-cpus: adjusts the limit of --cpus, so it needs that option");
         }
         if (step.compareTo(STEP_MIN) < 0 || step.compareTo(STEP_MAX) > 0) {
             throw new IllegalArgumentException("--step: must be 1s to 10m, not " + Amounts.text(step));

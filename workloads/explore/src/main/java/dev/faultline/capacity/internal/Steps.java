@@ -48,8 +48,7 @@ final class Steps {
     }
 
     /** @param progress receives each step */
-    Capacity search(CpuCounters.Source meter, Runnable beforeStep, Consumer<Step> progress)
-            throws InterruptedException {
+    Capacity search(CpuCounters.Source meter, Consumer<Step> progress) throws InterruptedException {
         Search search = new Search(settings);
         Optional<String> problem = rest(settings.startRate());
         if (problem.isPresent()) {
@@ -63,7 +62,6 @@ final class Steps {
         }
         for (OptionalDouble next = search.next(); next.isPresent() && problem.isEmpty(); next = search.next()) {
             double rate = next.getAsDouble();
-            beforeStep.run();
             Step step = step(rate, meter).orElse(null);
             if (step == null) {
                 return search.abandoned(STOPPED);

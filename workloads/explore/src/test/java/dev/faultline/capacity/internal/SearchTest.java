@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SearchTest {
     /** @param passes given the number of the step and its rate */
     private static Capacity search(BiPredicate<Integer, Double> passes) {
-        Search search = new Search(new Settings(List.of(), 50, 1000, Duration.ofSeconds(5), null, false, null));
+        Search search = new Search(new Settings(List.of(), 50, 1000, Duration.ofSeconds(5), null, null));
         int number = 0;
         for (OptionalDouble next = search.next(); next.isPresent(); next = search.next()) {
             double rate = next.getAsDouble();

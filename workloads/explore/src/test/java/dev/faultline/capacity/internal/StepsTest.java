@@ -81,7 +81,6 @@ class StepsTest {
                 160,
                 Duration.ofSeconds(3),
                 null,
-                false,
                 null);
         Session session = new Session(null, time, operations, interpreter::run, nodes -> {}, () -> stopped);
         StepCheck check = new StepCheck(settings.objectives(), Set.of(), Set.of(), clients, Duration.ofSeconds(1));
@@ -89,7 +88,7 @@ class StepsTest {
             stepsBegun = true;
             return new CpuCounters(Map.of());
         };
-        return new Steps(session, settings, check, Duration.ofSeconds(10)).search(counters, () -> {}, step -> {});
+        return new Steps(session, settings, check, Duration.ofSeconds(10)).search(counters, step -> {});
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ public final class CapacityCommand implements Callable<Integer> {
 
     /** The options that {@code run} does not have. */
     private static final List<String> OWN =
-            List.of("--start-rate", "--max-rate", "--step", "--at-least", "--cpus", "--steady-cpus", "--down");
+            List.of("--start-rate", "--max-rate", "--step", "--at-least", "--cpus", "--down");
 
     @Mixin
     TestOptions options = new TestOptions();
@@ -96,12 +96,6 @@ public final class CapacityCommand implements Callable<Integer> {
             description = "Caps each node's container at this many cores during the steps, such as 0.25.")
     @Nullable
     Double cpus;
-
-    @Option(
-            names = "--steady-cpus",
-            description = "Raises the limit of --cpus before each step by as much as this machine is slower than at its"
-                    + " best, up to twice, so that repeats agree on a shared virtual machine.")
-    boolean steadyCpus;
 
     @Option(
             names = "--down",
@@ -206,7 +200,6 @@ public final class CapacityCommand implements Callable<Integer> {
                 most,
                 Amounts.duration("--step", step),
                 cpus,
-                steadyCpus,
                 atLeast);
     }
 
