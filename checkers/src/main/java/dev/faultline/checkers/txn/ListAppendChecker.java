@@ -1,14 +1,9 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Transactions;
 import dev.faultline.checkers.txn.Isolation.Order;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
-import dev.faultline.checkers.verdict.Unknown;
-import dev.faultline.checkers.verdict.Verdict;
-import java.util.Map;
 
 /**
  * Checks the isolation of transactions that append unique elements to lists and read lists:
@@ -21,15 +16,13 @@ import java.util.Map;
  * finding short cycles in histories that have cycles, and for checking {@link Isolation} levels between read-committed
  * and serializable in histories that are not serializable.
  */
-public final class ListAppendChecker implements Checker {
-    private final Isolation level;
-
+public final class ListAppendChecker extends IsolationChecker {
     public ListAppendChecker() {
         this(Isolation.SERIALIZABLE);
     }
 
     private ListAppendChecker(Isolation level) {
-        this.level = level;
+        super("list-append", level);
     }
 
     /** Returns a checker for the given isolation level. */
@@ -37,39 +30,15 @@ public final class ListAppendChecker implements Checker {
         return new ListAppendChecker(other);
     }
 
-    /** The isolation level that is checked. */
-    public Isolation level() {
-        return level;
-    }
-
     @Override
-    public String name() {
-        return "list-append";
-    }
-
-    @Override
-    public String claim() {
-        return level.claim();
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
-    public Finding find(History history) {
-        try {
-            ListOrders lists = new ListOrders(Transactions.of(history));
-            SerialRun run = new SerialRun(lists);
-            IsolationFinding finding =
-                    new IsolationFinding(level, ReadAnomalies.of(lists, run), new ListLevels(lists, run));
-            if (!run.isWhole(Order.REALTIME)) {
-                finding.addLostAppends(lists);
-            }
-            return finding.find(name(), lists.reads());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+    Finding analyze(History history) {
+        ListOrders lists = new ListOrders(Transactions.of(history));
+        SerialRun run = new SerialRun(lists);
+        IsolationFinding finding =
+                new IsolationFinding(level(), ReadAnomalies.of(lists, run), new ListLevels(lists, run));
+        if (!run.isWhole(Order.REALTIME)) {
+            finding.addLostAppends(lists);
         }
+        return finding.find(name(), lists.reads());
     }
 }

@@ -1,8 +1,6 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Arrays;
@@ -19,16 +17,14 @@ import java.util.Map;
  * {@code G-single}, {@code G-nonadjacent} or {@code G2}. His repeatable read allows phantoms. The time is linear in the
  * number of rows that match the queries, except for finding short cycles.
  */
-public final class RangeChecker implements Checker {
-    private final Isolation level;
-
+public final class RangeChecker extends IsolationChecker {
     /** @throws IllegalArgumentException if the level is none of {@link #levels} */
     public RangeChecker(Isolation level) {
+        super("ranges", level);
         if (!RangeLevels.decides(level)) {
             throw new IllegalArgumentException("consistency: range queries cannot be checked for " + level.word() + " ("
                     + String.join(", ", levels()) + ")");
         }
-        this.level = level;
     }
 
     /** The names of the levels that can be checked. */
@@ -40,35 +36,14 @@ public final class RangeChecker implements Checker {
     }
 
     @Override
-    public String name() {
-        return "ranges";
-    }
-
-    @Override
-    public String claim() {
-        return level.claim();
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
-    public Finding find(History history) {
-        try {
-            RangeSteps steps = new RangeSteps(history);
-            RangeDependencies dependencies = new RangeDependencies(steps);
-            Finding found = new IsolationFinding(level, dependencies.anomalies(), new RangeLevels(steps, dependencies))
-                    .find(name(), dependencies.queries());
-            return found.verdict().equals(Verdict.valid()) && !dependencies.anyMatch()
-                    ? new Finding(
-                            name(),
-                            Verdict.unknown("no query returned a row that another transaction inserted"),
-                            Map.of())
-                    : found;
-        } catch (MalformedOperation | Undecided e) {
-            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
-        }
+    Finding analyze(History history) {
+        RangeSteps steps = new RangeSteps(history);
+        RangeDependencies dependencies = new RangeDependencies(steps);
+        Finding found = new IsolationFinding(level(), dependencies.anomalies(), new RangeLevels(steps, dependencies))
+                .find(name(), dependencies.queries());
+        return found.verdict().equals(Verdict.valid()) && !dependencies.anyMatch()
+                ? new Finding(
+                        name(), Verdict.unknown("no query returned a row that another transaction inserted"), Map.of())
+                : found;
     }
 }

@@ -1,14 +1,9 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Transactions;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
-import dev.faultline.checkers.verdict.Unknown;
-import dev.faultline.checkers.verdict.Verdict;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads do not reveal the order of a register's writes. VALID means that the checker found an order that satisfies
  * the level, INVALID that none exists, and UNKNOWN that it could show neither within its budget.
  */
-public final class RwRegisterChecker implements Checker {
-    private final Isolation level;
+public final class RwRegisterChecker extends IsolationChecker {
     private final @Nullable Object initial;
     private final Set<KeyOrder> keyOrders;
 
@@ -32,8 +26,8 @@ public final class RwRegisterChecker implements Checker {
     }
 
     private RwRegisterChecker(Isolation level, @Nullable Object initial, Set<KeyOrder> keyOrders) {
+        super("rw-register", level);
         this.keyOrders = keyOrders;
-        this.level = level;
         this.initial = initial;
     }
 
@@ -47,7 +41,7 @@ public final class RwRegisterChecker implements Checker {
      * {@code thin-air} read. The verdict is UNKNOWN if a register is both written with this value and read as it.
      */
     public RwRegisterChecker initial(@Nullable Object value) {
-        return new RwRegisterChecker(level, value, keyOrders);
+        return new RwRegisterChecker(level(), value, keyOrders);
     }
 
     /**
@@ -58,38 +52,13 @@ public final class RwRegisterChecker implements Checker {
     public RwRegisterChecker assuming(KeyOrder order) {
         Set<KeyOrder> more = EnumSet.of(order);
         more.addAll(keyOrders);
-        return new RwRegisterChecker(level, initial, more);
-    }
-
-    /** The isolation level that is checked. */
-    public Isolation level() {
-        return level;
+        return new RwRegisterChecker(level(), initial, more);
     }
 
     @Override
-    public String name() {
-        return "rw-register";
-    }
-
-    @Override
-    public String claim() {
-        return level.claim();
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
-    public Finding find(History history) {
-        try {
-            Registers registers = new Registers(Transactions.ofRegisters(history, initial));
-            return new IsolationFinding(
-                            level, RegisterAnomalies.of(registers), new RegisterLevels(registers, keyOrders))
-                    .find(name(), registers.answered());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
-        }
+    Finding analyze(History history) {
+        Registers registers = new Registers(Transactions.ofRegisters(history, initial));
+        return new IsolationFinding(level(), RegisterAnomalies.of(registers), new RegisterLevels(registers, keyOrders))
+                .find(name(), registers.answered());
     }
 }
