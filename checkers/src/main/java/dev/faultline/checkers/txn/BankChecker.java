@@ -169,6 +169,10 @@ public final class BankChecker implements Checker {
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
         Map<String, Object> details = details(reads, wrong.size(), transfers);
         details.put("total", books.total());
+        long excess = reads.get(reads.size() - 1).excess();
+        if (excess != 0) {
+            details.put("excess of the last read", excess);
+        }
         Verdict verdict = sagas
                 ? ofSagas(SagaBalances.of(operations), reads, transfers, details)
                 : ofReads(reads, transfers, details);

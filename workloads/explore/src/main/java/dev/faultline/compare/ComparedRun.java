@@ -101,6 +101,23 @@ record ComparedRun(
                         && !Collections.disjoint(window.targets(), nodes));
     }
 
+    /** What the reads of the workload {@code bank} showed. */
+    record Totals(long reads, long wrong, boolean endsWrong) {}
+
+    /** Empty for other workloads, and if the checker could not decide. */
+    Optional<Totals> totals() {
+        if (checked == null
+                || !checked.checker().equals("bank")
+                || checked.verdict().equals("unknown")) {
+            return Optional.empty();
+        }
+        Map<String, Object> details = checked.details();
+        return details.get("reads") instanceof Number reads && details.get("wrong reads") instanceof Number wrong
+                ? Optional.of(new Totals(
+                        reads.longValue(), wrong.longValue(), details.containsKey("excess of the last read")))
+                : Optional.empty();
+    }
+
     /** What was lost under each fault, or in all of a run that had none; an empty one where nobody can tell. */
     Stream<Optional<Loss>> losses() {
         return metrics.recovery().stream().anyMatch(fault -> fault.loss() != null)

@@ -1,5 +1,6 @@
 package dev.faultline.compare;
 
+import dev.faultline.compare.ComparedRun.Totals;
 import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.Measured.Sample;
 import dev.faultline.harness.objective.figure.RunFigures;
@@ -9,9 +10,11 @@ import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultFigures.Side;
 import dev.faultline.harness.store.Uptime;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -53,9 +56,20 @@ enum Measure {
             "p99 without faults, successes",
             "The latency of successful operations while no fault was active, in the worst run."),
     IN_DOUBT(
-            "longest time in doubt",
+            "blocking (longest time in doubt)",
             "The longest time for which a participant had prepared a transaction without learning the decision, in"
-                    + " the worst run. It is a lower bound.");
+                    + " the worst run. The participant keeps its locks meanwhile. The value is a lower bound."),
+    ATOMICITY(
+            "atomicity lost (wrong final total)",
+            "The runs whose last read showed money created or lost, as when a transfer takes effect on only one of its"
+                    + " accounts. A lost update has the same result, and errors that cancel out are not counted."),
+    INTERMEDIATE(
+            "intermediate states seen",
+            "The reads that showed wrong balances in runs whose final total was right, as when a read sees a transfer"
+                    + " that is half done.");
+
+    /** These rows are only for systems with distributed transactions. */
+    private static final Set<Measure> OF_COMMITS = EnumSet.range(IN_DOUBT, INTERMEDIATE);
 
     private static final Cell NOT_MEASURED = new Cell("not measured", "");
     private static final Cell NO_CASE = new Cell(Figures.DASH, "");
@@ -76,12 +90,14 @@ enum Measure {
         this.meaning = meaning;
     }
 
-    /** The rows of a comparison. Only systems with distributed transactions report a time in doubt. */
+    /** The rows of a comparison. */
     static List<Measure> rowsFor(List<ComparedSystem> systems) {
+        List<ComparedRun> runs =
+                systems.stream().flatMap(system -> system.runs().stream()).toList();
+        boolean sharded = runs.stream().anyMatch(run -> run.metrics().shards() != null);
         return Stream.of(values())
-                .filter(measure -> measure != IN_DOUBT
-                        || systems.stream()
-                                .anyMatch(system -> !measure.of(system.runs()).equals(NOT_MEASURED)))
+                .filter(measure -> !OF_COMMITS.contains(measure)
+                        || (sharded && !measure.of(runs).equals(NOT_MEASURED)))
                 .toList();
     }
 
@@ -92,7 +108,7 @@ enum Measure {
         }
         List<FaultFigures> faults =
                 runs.stream().flatMap(run -> run.metrics().recovery().stream()).toList();
-        if (faults.isEmpty() && this != LOST && this != P99_OUTSIDE && this != IN_DOUBT) {
+        if (faults.isEmpty() && this != LOST && this != P99_OUTSIDE && !OF_COMMITS.contains(this)) {
             return NO_CASE;
         }
         return switch (this) {
@@ -108,7 +124,30 @@ enum Measure {
                 List<Sample> times = ascending(runs, RunFigures::timeInDoubt);
                 yield times.isEmpty() ? NOT_MEASURED : latency(times, runs.size());
             }
+            case ATOMICITY -> atomicity(totals(runs).toList(), runs.size());
+            case INTERMEDIATE ->
+                intermediate(totals(runs).filter(run -> !run.endsWrong()).toList(), runs.size());
         };
+    }
+
+    private static Stream<Totals> totals(List<ComparedRun> runs) {
+        return runs.stream().flatMap(run -> run.totals().stream());
+    }
+
+    private static Cell atomicity(List<Totals> counted, int runs) {
+        long wrong = counted.stream().filter(Totals::endsWrong).count();
+        return ofSome(Figures.ratio(wrong, counted.size()) + " runs", counted.size(), runs);
+    }
+
+    private static Cell intermediate(List<Totals> counted, int runs) {
+        long wrong = counted.stream().mapToLong(Totals::wrong).sum();
+        long reads = counted.stream().mapToLong(Totals::reads).sum();
+        return ofSome(Figures.ratio(wrong, reads) + " reads", counted.size(), runs);
+    }
+
+    private static Cell ofSome(String figure, int counted, int runs) {
+        String detail = counted < runs ? "only " + Figures.ratio(counted, runs) + " runs count" : "";
+        return counted == 0 ? NOT_MEASURED : new Cell(figure, detail);
     }
 
     private static List<Sample> ascending(List<ComparedRun> runs, Function<RunFigures, Measured> figure) {

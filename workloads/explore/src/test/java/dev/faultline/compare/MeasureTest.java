@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.collections.TotalQueueChecker;
 import dev.faultline.checkers.eventual.LogChecker;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.txn.BankChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.store.FaultFigures;
@@ -167,14 +168,31 @@ class MeasureTest {
                 .isEqualTo("0 of 2; more may be lost");
     }
 
-    /** Of calls in turn, each as {@code function;argument;result}. */
+    @Test
+    void a_wrong_total_is_an_intermediate_state_only_if_the_run_ends_with_the_right_one() throws IOException {
+        String right = "read;nil;{0 7 1 13}";
+        String wrong = "read;nil;{0 7 1 10}";
+        ComparedRun passing = checked(new BankChecker(2, 10), right, wrong, right);
+        ComparedRun lasting = checked(new BankChecker(2, 10), right, wrong, wrong);
+
+        assertThat(shown(Measure.ATOMICITY, passing, lasting)).isEqualTo("1 of 2 runs; ");
+        assertThat(shown(Measure.INTERMEDIATE, passing, lasting)).isEqualTo("1 of 3 reads; only 1 of 2 runs count");
+        assertThat(shown(Measure.INTERMEDIATE, lasting)).isEqualTo("not measured; ");
+        ComparedRun unknown = checked(new BankChecker(2, 10).sagas(true), right);
+        assertThat(shown(Measure.ATOMICITY, passing, unknown)).isEqualTo("0 of 1 runs; only 1 of 2 runs count");
+    }
+
     private String lost(Checker checker, String... calls) throws IOException {
+        return shown(Measure.LOST, checked(checker, calls));
+    }
+
+    /** Of calls in turn, each as {@code function;argument;result}. */
+    private ComparedRun checked(Checker checker, String... calls) throws IOException {
         String events = "{:process 0 :type :invoke :f :$1 :value $2}\n{:process 0 :type :ok :f :$1 :value $3}";
         Path file = Files.writeString(
                 folder.resolve("history.edn"), String.join("\n", calls).replaceAll("(.+);(.+);(.+)", events));
         Finding finding = checker.find(History.read(file));
         Found found = new Found(finding.checker(), finding.verdict().word(), "", finding.details());
-        return shown(
-                Measure.LOST, new ComparedRun(1, found.verdict(), "", null, MetricsRecord.none(), List.of(), found));
+        return new ComparedRun(1, found.verdict(), "", null, MetricsRecord.none(), List.of(), found);
     }
 }
