@@ -6,7 +6,7 @@ import dev.faultline.node.internal.sharded.data.Frame;
 import dev.faultline.node.internal.sharded.data.Request;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -24,11 +24,15 @@ final class Calls {
 
     private static final long RESEND_NANOS = 200 * ShardedOptions.MILLI;
 
+    /** One timer serves all open calls, because nearly all are answered before a timer of their own would fire. */
+    private static final long TICK_NANOS = 50 * ShardedOptions.MILLI;
+
     private final Env env;
     private final List<Integer> nodes;
     private final IntUnaryOperator leaders;
     private final Consumer<Frame> loopback;
-    private final Map<Long, Consumer<Answer>> open = new HashMap<>();
+    private final Map<Long, OpenCall> open = new LinkedHashMap<>();
+    private boolean ticking;
 
     /** It starts at random, so that an answer to an earlier process of this node matches no call. */
     private long lastId;
@@ -68,9 +72,53 @@ final class Calls {
             send(answer.caller(), answer);
             return;
         }
-        Consumer<Answer> then = open.remove(answer.id());
-        if (then != null) {
-            then.accept(answer.answer());
+        OpenCall call = open.remove(answer.id());
+        if (call != null && call.caller.wanted.getAsBoolean()) {
+            call.then.accept(answer.answer());
+        }
+    }
+
+    private void keepTicking() {
+        if (!ticking && !open.isEmpty()) {
+            ticking = true;
+            env.after(TICK_NANOS, () -> {
+                ticking = false;
+                open.values().forEach(OpenCall::attemptIfDue);
+                keepTicking();
+            });
+        }
+    }
+
+    private final class OpenCall {
+
+        private final Caller caller;
+        private final Frame.Call call;
+        private final Consumer<Answer> then;
+        private int attempts;
+        private int leader;
+        private long sentNanos;
+
+        OpenCall(Caller caller, Frame.Call call, Consumer<Answer> then) {
+            this.caller = caller;
+            this.call = call;
+            this.then = then;
+        }
+
+        /** An attempt is due at first, after a silence, and as soon as the group has another leader. */
+        void attemptIfDue() {
+            long now = env.monotonicNanos();
+            int current = leaders.applyAsInt(call.group());
+            if (now - caller.deadlineNanos >= 0 || !caller.wanted.getAsBoolean()) {
+                send(env.self(), new Frame.Return(env.self(), call.id(), Answer.Outcome.UNKNOWN));
+            } else if (attempts == 0 || now - sentNanos >= RESEND_NANOS || current != leader) {
+                send(current, call);
+                if (attempts > 0) {
+                    send(nodes.get(attempts % nodes.size()), call);
+                }
+                attempts++;
+                leader = current;
+                sentNanos = now;
+            }
         }
     }
 
@@ -87,12 +135,10 @@ final class Calls {
 
         void call(int group, Request request, Consumer<Answer> then) {
             long id = ++lastId;
-            open.put(id, answer -> {
-                if (wanted.getAsBoolean()) {
-                    then.accept(answer);
-                }
-            });
-            attempt(new Frame.Call(env.self(), id, group, request), 0);
+            OpenCall call = new OpenCall(this, new Frame.Call(env.self(), id, group, request), then);
+            open.put(id, call);
+            call.attemptIfDue();
+            keepTicking();
         }
 
         /** Calls several groups at once, and passes on their answers when all have come. */
@@ -109,22 +155,6 @@ final class Calls {
                     }
                 });
             }
-        }
-
-        private void attempt(Frame.Call call, int attempts) {
-            if (!open.containsKey(call.id())) {
-                return;
-            }
-            long leftNanos = deadlineNanos - env.monotonicNanos();
-            if (leftNanos <= 0 || !wanted.getAsBoolean()) {
-                send(env.self(), new Frame.Return(env.self(), call.id(), Answer.Outcome.UNKNOWN));
-                return;
-            }
-            send(leaders.applyAsInt(call.group()), call);
-            if (attempts > 0) {
-                send(nodes.get(attempts % nodes.size()), call);
-            }
-            env.after(Math.min(RESEND_NANOS, leftNanos), () -> attempt(call, attempts + 1));
         }
     }
 }

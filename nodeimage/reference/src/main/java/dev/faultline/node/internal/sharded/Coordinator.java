@@ -4,7 +4,9 @@ import dev.faultline.node.Bug;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Request;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,11 +27,14 @@ final class Coordinator implements Group.Service {
         void complete(Outcome decision);
     }
 
+    private static final long END_DELAY_NANOS = 200 * ShardedOptions.MILLI;
+
     private final Term term;
     private final CoordinatorLog log;
     private final Router router;
     private final ShardedOptions options;
     private final Map<Long, Consumer<Answer>> waiting = new HashMap<>();
+    private final List<Long> ended = new ArrayList<>();
 
     Coordinator(Term term, CoordinatorLog log, Router router, ShardedOptions options) {
         this.term = term;
@@ -63,13 +68,11 @@ final class Coordinator implements Group.Service {
         }
     }
 
+    /** A request that is sent again only changes where the answer goes. */
     private void begin(Request.Begin begin, Consumer<Answer> reply) {
-        waiting.put(begin.id(), reply);
-        term.propose(begin, isNew -> {
-            if (isNew == Outcome.OK) {
-                protocol(begin).run();
-            }
-        });
+        if (waiting.put(begin.id(), reply) == null && !log.isOpen(begin.id())) {
+            term.log(begin, logged -> protocol(begin).run());
+        }
     }
 
     private Protocol protocol(Request.Begin begin) {
@@ -94,8 +97,14 @@ final class Coordinator implements Group.Service {
         });
     }
 
-    /** From now on, no later coordinator has anything to do for it. */
+    /** The end record is not forced: if it is lost, the next coordinator only carries out the decision again. */
     void end(long id) {
-        term.log(new Request.End(id), ended -> {});
+        if (ended.isEmpty()) {
+            term.after(END_DELAY_NANOS, () -> {
+                term.log(new Request.End(List.copyOf(ended)), logged -> {});
+                ended.clear();
+            });
+        }
+        ended.add(id);
     }
 }

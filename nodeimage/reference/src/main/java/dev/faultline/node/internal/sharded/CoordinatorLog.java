@@ -4,22 +4,26 @@ import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Codec;
 import dev.faultline.node.internal.sharded.data.Request;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The coordinator's durable state: the transactions and sagas that have begun and not ended, and all decisions. */
 final class CoordinatorLog implements Group.Machine {
 
-    private record State(SortedMap<Long, Request.Begin> open, SortedMap<Long, Outcome> decisions) {}
+    private record State(Map<Long, Request.Begin> open, Map<Long, Outcome> decisions) {}
 
     private static final Codec<State> SNAPSHOT = new Codec<>(State.class);
 
-    private State state = new State(new TreeMap<>(), new TreeMap<>());
+    private State state = new State(new LinkedHashMap<>(), new LinkedHashMap<>());
 
     List<Request.Begin> open() {
         return List.copyOf(state.open.values());
+    }
+
+    boolean isOpen(long id) {
+        return state.open.containsKey(id);
     }
 
     Optional<Outcome> decision(long id) {
@@ -28,15 +32,14 @@ final class CoordinatorLog implements Group.Machine {
 
     @Override
     public Answer apply(Request entry) {
-        if (entry instanceof Request.Begin begin) {
-            boolean isNew =
-                    !state.decisions.containsKey(begin.id()) && state.open.putIfAbsent(begin.id(), begin) == null;
-            return isNew ? Outcome.OK : Outcome.REFUSED;
-        }
         if (entry instanceof Request.Decision decision) {
             return state.decisions.computeIfAbsent(decision.id(), id -> decision.outcome());
         }
-        state.open.remove(((Request.End) entry).id());
+        if (entry instanceof Request.Begin begin) {
+            state.open.put(begin.id(), begin);
+        } else {
+            ((Request.End) entry).ids().forEach(state.open::remove);
+        }
         return Outcome.OK;
     }
 

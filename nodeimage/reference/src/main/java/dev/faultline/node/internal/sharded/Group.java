@@ -132,7 +132,7 @@ final class Group<S extends Group.Service> implements Listener {
     @Override
     public void applied(long index, long entryTerm, byte[] command, byte[] result) {
         if (term != null) {
-            term.applied(index, result);
+            term.applied(command, result);
         }
     }
 

@@ -3,7 +3,9 @@ package dev.faultline.node.internal.sharded;
 import dev.faultline.node.Env;
 import dev.faultline.node.Storage;
 import dev.faultline.node.internal.sharded.data.Frame;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** A node's environment as one of its Raft groups sees it: the group has its own files, messages and events. */
@@ -41,7 +43,7 @@ record GroupEnv(Env node, int group) implements Env {
 
     @Override
     public Storage storage() {
-        return new PrefixedStorage(node.storage(), Group.name(group) + "-");
+        return new PrefixedStorage(node.storage(), Group.name(group) + "-", new HashMap<>());
     }
 
     @Override
@@ -56,7 +58,12 @@ record GroupEnv(Env node, int group) implements Env {
         node.tell(new Event(kind, Group.name(group) + " " + event.detail(), event.subject(), event.term()));
     }
 
-    private record PrefixedStorage(Storage all, String prefix) implements Storage {
+    private record PrefixedStorage(Storage all, String prefix, Map<String, String> names) implements Storage {
+
+        /** The names are kept, because each log entry causes several writes. */
+        private String named(String file) {
+            return names.computeIfAbsent(file, prefix::concat);
+        }
 
         @Override
         public List<String> list() {
@@ -68,37 +75,37 @@ record GroupEnv(Env node, int group) implements Env {
 
         @Override
         public long size(String file) {
-            return all.size(prefix + file);
+            return all.size(named(file));
         }
 
         @Override
         public byte[] read(String file, long offset, int length) {
-            return all.read(prefix + file, offset, length);
+            return all.read(named(file), offset, length);
         }
 
         @Override
         public void append(String file, byte[] bytes) {
-            all.append(prefix + file, bytes);
+            all.append(named(file), bytes);
         }
 
         @Override
         public void truncate(String file, long size) {
-            all.truncate(prefix + file, size);
+            all.truncate(named(file), size);
         }
 
         @Override
         public void rename(String file, String name) {
-            all.rename(prefix + file, prefix + name);
+            all.rename(named(file), named(name));
         }
 
         @Override
         public void delete(String file) {
-            all.delete(prefix + file);
+            all.delete(named(file));
         }
 
         @Override
         public void sync(String file) {
-            all.sync(prefix + file);
+            all.sync(named(file));
         }
 
         @Override

@@ -1,10 +1,14 @@
 package dev.faultline.node.internal.sharded;
 
 import dev.faultline.node.Bug;
+import dev.faultline.node.internal.sharded.data.Key;
 import dev.faultline.node.internal.sharded.data.Part;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
+import dev.faultline.node.internal.sharded.data.Span;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -33,22 +37,28 @@ final class Locks {
         holders.remove(id);
     }
 
-    boolean conflictWith(ReadWriteSet wanted) {
-        for (Part part : holders.values()) {
+    /** The transactions that hold locks which conflict with these reads and writes. */
+    List<Long> conflictsWith(ReadWriteSet wanted) {
+        List<Long> ids = new ArrayList<>();
+        holders.forEach((id, part) -> {
             ReadWriteSet held = part.transaction();
             if (readsWhatIsWritten(wanted, held)
                     || (readsWhatIsWritten(held, wanted) && !options.has(Bug.READ_LOCKS_NOT_HELD))
                     || !Collections.disjoint(
                             held.writes().keySet(), wanted.writes().keySet())) {
+                ids.add(id);
+            }
+        });
+        return ids;
+    }
+
+    private static boolean readsWhatIsWritten(ReadWriteSet reader, ReadWriteSet writer) {
+        for (Key key : writer.writes().keySet()) {
+            if (Span.anyContains(reader.reads(), key)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static boolean readsWhatIsWritten(ReadWriteSet reader, ReadWriteSet writer) {
-        return reader.reads().stream()
-                .anyMatch(span -> !span.of(writer.writes()).isEmpty());
     }
 
     boolean anyIn(Range range) {

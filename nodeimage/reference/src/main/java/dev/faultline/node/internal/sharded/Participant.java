@@ -10,6 +10,8 @@ import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
 import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.Versioned;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +32,7 @@ final class Participant implements Group.Machine {
             Shards.State shards,
             SortedMap<Long, Part> locks,
             SortedMap<Long, Prepared> prepared,
-            SortedMap<Long, Outcome> outcomes) {}
+            Map<Long, Outcome> outcomes) {}
 
     private static final Codec<Snapshot> SNAPSHOT = new Codec<>(Snapshot.class);
 
@@ -40,7 +42,7 @@ final class Participant implements Group.Machine {
     private SortedMap<Long, Prepared> prepared = new TreeMap<>();
 
     /** They are kept forever, because a duplicate of any request may still arrive. */
-    private SortedMap<Long, Outcome> outcomes = new TreeMap<>();
+    private Map<Long, Outcome> outcomes = new LinkedHashMap<>();
 
     Participant(int group, ShardedOptions options) {
         this.options = options;
@@ -58,6 +60,8 @@ final class Participant implements Group.Machine {
             return commitOrAbort(decision.id(), decision.outcome());
         } else if (entry instanceof Request.StateRequest request) {
             return stateOrAbort(request.id());
+        } else if (entry instanceof Request.AbortIfUncertain abort) {
+            return abortIfUncertain(abort.id());
         } else if (entry instanceof Request.CommitOnePhase commit) {
             return outcomes.computeIfAbsent(commit.id(), id -> commitOnePhase(commit.part()));
         } else if (entry instanceof Request.Act act) {
@@ -75,11 +79,10 @@ final class Participant implements Group.Machine {
         if (!shards.serve(part.ranges())) {
             return Outcome.WRONG_GROUP;
         }
-        if (locks.conflictWith(part.transaction())) {
+        if (!lockHolders(part).isEmpty()) {
             return Outcome.CONFLICT;
         }
-        SortedMap<Key, Long> versions = new TreeMap<>();
-        shards.read(part).forEach((key, record) -> versions.put(key, record.version()));
+        SortedMap<Key, Long> versions = shards.read(part, Versioned::version);
         if (options.has(Bug.PHANTOMS_NOT_VALIDATED)) {
             List<Span> spans = part.transaction().reads();
             versions.keySet()
@@ -136,13 +139,17 @@ final class Participant implements Group.Machine {
         return state(id).orElseGet(() -> commitOrAbort(id, Outcome.ABORTED));
     }
 
+    private Outcome abortIfUncertain(long id) {
+        return state(id).filter(state -> state != Outcome.PREPARED).orElseGet(() -> commitOrAbort(id, Outcome.ABORTED));
+    }
+
     /** A step on a locked record gets no answer, so the orchestrator sends it again. */
     private Outcome sagaStep(Request.Step step, Function<SagaSteps, Outcome> action) {
         if (!shards.serve(List.of(Range.at(options.placement().position(step.key()))))) {
             return Outcome.WRONG_GROUP;
         }
-        boolean locked = locks.conflictWith(ReadWriteSet.writing(new TreeMap<>(Map.of(step.key(), List.of()))));
-        return locked ? Outcome.UNKNOWN : action.apply(new SagaSteps(shards, options));
+        ReadWriteSet write = ReadWriteSet.writing(new TreeMap<>(Map.of(step.key(), List.of())));
+        return locks.conflictsWith(write).isEmpty() ? action.apply(new SagaSteps(shards, options)) : Outcome.UNKNOWN;
     }
 
     /** For seeded bugs. */
@@ -154,14 +161,21 @@ final class Participant implements Group.Machine {
         return Outcome.OK;
     }
 
-    /** The records of a part, or empty if the read has to wait for a lock. */
-    Optional<Answer> read(Part part) {
-        if (!shards.serve(part.ranges())) {
-            return Optional.of(Outcome.WRONG_GROUP);
-        }
-        return locks.conflictWith(part.transaction())
-                ? Optional.empty()
-                : Optional.of(new Answer.Records(shards.read(part)));
+    /** The prepared transactions whose locks conflict with a part. */
+    List<Long> lockHolders(Part part) {
+        return locks.conflictsWith(part.transaction());
+    }
+
+    /** The committed records of a part, whether they are locked or not. */
+    Answer read(Part part) {
+        return shards.serve(part.ranges())
+                ? new Answer.Records(shards.read(part, record -> record))
+                : Outcome.WRONG_GROUP;
+    }
+
+    /** The records of a shard that is moving away, or {@code CONFLICT} if it is no longer here. */
+    Answer export(Range range) {
+        return shards.export(range);
     }
 
     Answer median(Range range) {

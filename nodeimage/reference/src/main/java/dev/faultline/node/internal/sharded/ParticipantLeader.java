@@ -8,7 +8,6 @@ import dev.faultline.node.internal.sharded.data.Request;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The leader of a data group. It serves reads, puts all other requests into the log, and keeps the participant's timers. */
@@ -17,7 +16,8 @@ final class ParticipantLeader implements Group.Service {
     /** A read is forgotten after this time. A router that still waits for it sends it again. */
     private static final long BLOCKED_NANOS = 1_000 * ShardedOptions.MILLI;
 
-    private record BlockedRead(Part part, Consumer<Answer> reply) {}
+    /** @param awaited the transactions that held its locks when it arrived; waiting for later ones too could starve it */
+    private record BlockedRead(Part part, List<Long> awaited, Consumer<Answer> reply) {}
 
     private final Term term;
     private final Participant participant;
@@ -35,7 +35,8 @@ final class ParticipantLeader implements Group.Service {
         if (options.has(Bug.VOTE_NOT_DURABLE) || options.has(Bug.LOCKS_LOST_WITH_LEADER)) {
             term.log(new Request.Forget(), forgotten -> {});
         }
-        participant.inDoubt().forEach(this::awaitDecision);
+        // The others may have decided without this participant while it was down, so it must hear from all of them.
+        participant.inDoubt().forEach(transaction -> awaitDecision(transaction, Calls.FOREVER));
     }
 
     @Override
@@ -54,42 +55,54 @@ final class ParticipantLeader implements Group.Service {
     }
 
     private void applied(Request request, Answer answer, Consumer<Answer> reply) {
-        if (answer != Outcome.UNKNOWN) {
+        if (request instanceof Request.Freeze freeze && answer == Outcome.OK) {
+            reply.accept(participant.export(freeze.range()));
+        } else if (answer != Outcome.UNKNOWN) {
             reply.accept(answer);
         }
         if (request instanceof Request.Prepare prepare && answer == Outcome.PREPARED) {
-            awaitDecision(prepare);
-        } else if (request instanceof Request.Decision) {
+            awaitDecision(prepare, options.timeoutNanos());
+        } else if (request instanceof Request.Decision || request instanceof Request.AbortIfUncertain) {
             blocked.values().removeIf(this::tryRead);
         }
     }
 
     private void read(Request.Read request, Consumer<Answer> reply) {
-        BlockedRead read = new BlockedRead(request.part(), reply);
+        BlockedRead earlier = blocked.get(request.id());
+        List<Long> awaited = earlier == null ? participant.lockHolders(request.part()) : earlier.awaited;
+        BlockedRead read = new BlockedRead(request.part(), awaited, reply);
         if (!tryRead(read) && blocked.put(request.id(), read) == null) {
             term.after(BLOCKED_NANOS, () -> blocked.remove(request.id()));
         }
     }
 
     private boolean tryRead(BlockedRead read) {
-        Optional<Answer> answer = participant.read(read.part);
-        answer.ifPresent(read.reply);
-        return answer.isPresent();
+        for (long id : read.awaited) {
+            if (participant.isInDoubt(id)) {
+                return false;
+            }
+        }
+        read.reply.accept(participant.read(read.part));
+        return true;
     }
 
     /** In two-phase commit, a participant that has voted yes can do nothing but wait. */
-    private void awaitDecision(Request.Prepare transaction) {
+    private void awaitDecision(Request.Prepare transaction, long patienceNanos) {
         long timeout = options.timeoutNanos();
-        Consumer<Outcome> decide = outcome -> {
-            Request decision = new Request.Decision(transaction.id(), outcome);
-            term.log(decision, answer -> applied(decision, answer, ignored -> {}));
-        };
         if (options.commit() == ShardedOptions.Commit.THREE_PHASE) {
             // A live coordinator needs at most one timeout to collect the votes, and another to deliver the pre-commit.
-            ifStillInDoubt(transaction, 2 * timeout, () -> TerminationProtocol.run(term, transaction, timeout, decide));
+            ifStillInDoubt(
+                    transaction,
+                    2 * timeout,
+                    new TerminationProtocol(term, transaction, patienceNanos, this::log)::run);
         } else if (options.has(Bug.PARTICIPANT_ABORTS_ALONE)) {
-            ifStillInDoubt(transaction, timeout, () -> decide.accept(Outcome.ABORTED));
+            ifStillInDoubt(
+                    transaction, timeout, () -> log(new Request.AbortIfUncertain(transaction.id()), state -> {}));
         }
+    }
+
+    private void log(Request entry, Consumer<Answer> then) {
+        term.log(entry, answer -> applied(entry, answer, then));
     }
 
     private void ifStillInDoubt(Request.Prepare transaction, long nanos, Runnable action) {

@@ -26,11 +26,14 @@ final class Router {
 
     private ShardMap cachedMap;
 
+    /** It starts at random, so that no other router, and no earlier process of this one, uses the same IDs. */
+    private long lastId;
+
     Router(Env env, ShardedOptions options) {
         this.env = env;
         this.options = options;
-
         cachedMap = options.initialMap();
+        lastId = env.random().nextLong() >>> 2;
     }
 
     void serve(Calls.Caller caller, Request request, Consumer<Answer> client) {
@@ -151,6 +154,6 @@ final class Router {
     }
 
     private long newId() {
-        return env.random().nextLong() >>> 1;
+        return ++lastId;
     }
 }

@@ -6,7 +6,9 @@ import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Frame;
 import dev.faultline.node.internal.sharded.data.Request;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,7 +21,7 @@ final class ShardedNode {
     private final Env env;
     private final SortedMap<Integer, String> nodes;
     private final ShardedOptions options;
-    private final SortedMap<Integer, Group<?>> groups = new TreeMap<>();
+    private final Map<Integer, Group<?>> groups = new LinkedHashMap<>();
     private final List<Group<ParticipantLeader>> dataGroups = new ArrayList<>();
     private final ControllerLog controllerLog;
     private final Calls calls;

@@ -28,6 +28,9 @@ record ShardedOptions(
 
     static final long MILLI = 1_000_000;
 
+    /** How many batches a leader sends before it waits. Few and large ones need fewer syncs of the disk that groups share. */
+    private static final int WINDOW = 2;
+
     /** The protocol for transactions that span groups. Sagas are requested as such. */
     enum Commit {
         TWO_PHASE,
@@ -88,7 +91,7 @@ record ShardedOptions(
                 RaftOptions.DEFAULT
                         .withTimeouts(election / 5, election, 2 * election)
                         .withSnapshots(snapshotEntries, snapshotEntries / 5, RaftOptions.DEFAULT.chunkBytes())
-                        .withLeases(false),
+                        .withReplication(RaftOptions.DEFAULT.batchBytes(), WINDOW),
                 settings.bugs(Bug.Cluster.SHARDED));
     }
 

@@ -10,12 +10,13 @@ import dev.faultline.node.internal.sharded.data.Request;
 import dev.faultline.node.internal.sharded.data.ShardMap;
 import dev.faultline.node.internal.sharded.data.Span;
 import dev.faultline.node.internal.sharded.data.Versioned;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The shards that one group stores, with their records, and the group's side of splits, merges and moves. */
 final class Shards {
@@ -23,26 +24,25 @@ final class Shards {
     /** @param frozen whether the shard is moving away, and so serves no new requests */
     record Shard(Range range, boolean frozen, SortedMap<Key, Versioned> records) {}
 
-    /**
-     * @param shards by their first positions
-     * @param finished the version of the last change of the shard map in which this group has done its part
-     */
-    record State(SortedMap<Long, Shard> shards, long finished) {}
+    /** @param finished the version of the last change of the shard map in which this group has done its part */
+    record State(List<Shard> shards, long finished) {}
 
-    private final NavigableMap<Long, Shard> shards;
+    private final List<Shard> shards;
     private final ShardedOptions options;
     private long finished;
 
     Shards(State state, ShardedOptions options) {
-        this.shards = new TreeMap<>(state.shards);
+        this.shards = new ArrayList<>(state.shards);
         this.finished = state.finished;
         this.options = options;
     }
 
     static State initial(List<ShardMap.Shard> owned) {
-        SortedMap<Long, Shard> shards = new TreeMap<>();
-        owned.forEach(shard -> shards.put(shard.range().from(), new Shard(shard.range(), false, new TreeMap<>())));
-        return new State(shards, 0);
+        return new State(
+                owned.stream()
+                        .map(shard -> new Shard(shard.range(), false, new TreeMap<>()))
+                        .toList(),
+                0);
     }
 
     State state() {
@@ -50,18 +50,26 @@ final class Shards {
     }
 
     private Optional<Shard> at(long position) {
-        Map.Entry<Long, Shard> floor = shards.floorEntry(position);
-        return floor != null && floor.getValue().range.contains(position)
-                ? Optional.of(floor.getValue())
-                : Optional.empty();
+        for (Shard shard : shards) {
+            if (shard.range.contains(position)) {
+                return Optional.of(shard);
+            }
+        }
+        return Optional.empty();
     }
 
     private Shard owned(long position) {
         return at(position).orElseThrow(() -> new IllegalStateException("this group has no shard at " + position));
     }
 
+    /** The shard takes the place of all that it overlaps. */
     private void add(Shard shard) {
-        shards.put(shard.range.from(), shard);
+        remove(shard.range);
+        shards.add(shard);
+    }
+
+    private void remove(Range range) {
+        shards.removeIf(shard -> shard.range.overlaps(range));
     }
 
     /** Whether this group serves all these positions. This check is what makes a stale shard map harmless. */
@@ -78,15 +86,22 @@ final class Shards {
         return true;
     }
 
-    /** The records in the part's spans and ranges. */
-    SortedMap<Key, Versioned> read(Part part) {
-        SortedMap<Key, Versioned> found = new TreeMap<>();
-        for (Shard shard : shards.values()) {
-            for (Span span : part.transaction().reads()) {
-                found.putAll(span.of(shard.records));
+    /** What the records in the part's spans and ranges hold. */
+    <V> SortedMap<Key, V> read(Part part, Function<Versioned, V> content) {
+        SortedMap<Key, V> found = new TreeMap<>();
+        for (Span span : part.transaction().reads()) {
+            Range positions = options.placement().positions(span);
+            for (Shard shard : shards) {
+                if (shard.range.overlaps(positions)) {
+                    for (Map.Entry<Key, Versioned> record :
+                            span.of(shard.records).entrySet()) {
+                        if (part.covers(position(record.getKey()))) {
+                            found.put(record.getKey(), content.apply(record.getValue()));
+                        }
+                    }
+                }
             }
         }
-        found.keySet().removeIf(key -> !part.covers(position(key)));
         return found;
     }
 
@@ -96,7 +111,9 @@ final class Shards {
 
     /** Only a seeded bug lets a shard move away from under a prepared transaction, whose writes are then lost. */
     void put(Key key, List<Long> values) {
-        at(position(key)).ifPresent(shard -> shard.records.put(key, new Versioned(values, get(key).version() + 1)));
+        at(position(key))
+                .ifPresent(shard -> shard.records.compute(
+                        key, (same, old) -> new Versioned(values, old == null ? 1 : old.version() + 1)));
     }
 
     private long position(Key key) {
@@ -115,7 +132,7 @@ final class Shards {
     }
 
     /** A step of a change that is finished here is a duplicate, and is ignored. */
-    Answer reshard(Request.Reshard step, Locks locks) {
+    Outcome reshard(Request.Reshard step, Locks locks) {
         if (step.version() <= finished) {
             return Outcome.OK;
         }
@@ -154,27 +171,31 @@ final class Shards {
     private void merge(long at) {
         Shard left = owned(at - 1);
         Shard right = owned(at);
-        shards.remove(at);
         left.records.putAll(right.records);
         add(new Shard(new Range(left.range.from(), right.range.to()), false, left.records));
     }
 
     /** A frozen shard admits no new transactions. Its records are final when the prepared ones have ended. */
-    private Answer freeze(Range range, Locks locks) {
+    private Outcome freeze(Range range, Locks locks) {
         Shard shard = owned(range.from());
         add(new Shard(range, !options.has(Bug.WRITES_LOST_IN_MOVE), shard.records));
         boolean draining = locks.anyIn(range) && !options.has(Bug.MOVE_IGNORES_PREPARED);
-        return draining ? Outcome.CONFLICT : new Answer.Records(shard.records);
+        return draining ? Outcome.CONFLICT : Outcome.OK;
+    }
+
+    Answer export(Range range) {
+        return at(range.from())
+                .<Answer>map(shard -> new Answer.Records(new TreeMap<>(shard.records)))
+                .orElse(Outcome.CONFLICT);
     }
 
     private void install(Range range, SortedMap<Key, Versioned> records) {
-        shards.values().removeIf(stale -> stale.range.overlaps(range));
         add(new Shard(range, false, new TreeMap<>(records)));
     }
 
     private void drop(Range range) {
         Shard shard = owned(range.from());
-        shards.remove(range.from());
+        remove(range);
         if (options.has(Bug.OLD_OWNER_ACCEPTS_WRITES)) {
             add(new Shard(range, false, shard.records));
         }

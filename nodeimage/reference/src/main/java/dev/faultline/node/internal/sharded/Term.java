@@ -5,13 +5,12 @@ import dev.faultline.node.StorageException;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Codec;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.raft.Proposal;
 import dev.faultline.node.raft.Raft;
 import dev.faultline.node.raft.ReadDone;
 import dev.faultline.node.raft.ReadMode;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +25,10 @@ final class Term {
     private final GroupEnv env;
     private final Raft raft;
     private final Calls calls;
-    private final Map<Long, Consumer<Answer>> proposed = new HashMap<>();
+
+    /** The entries that are in the log and not yet applied. */
+    private final Map<ByteBuffer, Consumer<Answer>> proposed = new HashMap<>();
+
     private boolean over;
 
     Term(GroupEnv env, Raft raft, Calls calls) {
@@ -65,9 +67,9 @@ final class Term {
         return within(Calls.FOREVER);
     }
 
-    /** Runs the action when a quorum has confirmed that the machine is up to date. */
+    /** Runs the action when the machine is known to be up to date: at once if the leader holds a lease. */
     void whenCurrent(Runnable action) {
-        raft.read(ReadMode.INDEX, new ReadDone() {
+        raft.read(ReadMode.LEASE, new ReadDone() {
             @Override
             public void ready() {
                 if (!over) {
@@ -83,15 +85,20 @@ final class Term {
     }
 
     /**
-     * Proposes an entry, and passes on the machine's answer once the entry is durable on a quorum and applied.
+     * Proposes an entry, and passes on the machine's answer once the entry is durable on a quorum and applied. A
+     * request that is sent again before then shares the first entry, so that impatient callers do not flood a slow log.
      *
      * @return false if nothing was proposed, because the disk is full or Raft is handing the leadership on
      */
     boolean propose(Request entry, Consumer<Answer> then) {
+        byte[] command = Codec.REQUEST.encode(entry);
+        ByteBuffer key = ByteBuffer.wrap(command);
         try {
-            Optional<Proposal> proposal = raft.propose(Codec.REQUEST.encode(entry));
-            proposal.ifPresent(made -> proposed.put(made.index(), then));
-            return proposal.isPresent();
+            boolean inLog = proposed.containsKey(key) || raft.propose(command).isPresent();
+            if (inLog) {
+                proposed.merge(key, then, Consumer::andThen);
+            }
+            return inLog;
         } catch (StorageException e) {
             if (!e.full()) {
                 throw e;
@@ -107,8 +114,8 @@ final class Term {
         }
     }
 
-    void applied(long index, byte[] result) {
-        Consumer<Answer> then = proposed.remove(index);
+    void applied(byte[] command, byte[] result) {
+        Consumer<Answer> then = proposed.remove(ByteBuffer.wrap(command));
         if (then != null) {
             then.accept(Codec.ANSWER.decode(result));
         }

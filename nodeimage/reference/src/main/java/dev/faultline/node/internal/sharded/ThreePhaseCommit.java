@@ -2,6 +2,8 @@ package dev.faultline.node.internal.sharded;
 
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Request;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The coordinator's side of three-phase commit (Skeen 1981). A pre-commit phase between the vote and the decision lets
@@ -18,18 +20,25 @@ final class ThreePhaseCommit extends TwoPhaseCommit {
     public void run() {
         prepare(votes -> {
             if (votes == Outcome.OK) {
-                preCommit();
+                preCommit(term, options.timeoutNanos(), id, participants, this::decide);
             } else {
                 decide(votes);
             }
         });
     }
 
-    /** A participant that does not acknowledge has voted yes and counts as crashed, so the others commit without it. */
-    private void preCommit() {
-        term.within(options.timeoutNanos()).callAll(participants, group -> new Request.PreCommit(id), acks -> {
-            boolean aborted = acks.stream().anyMatch(ack -> ack instanceof Outcome state && state.isAbort());
-            decide(aborted ? Outcome.ABORTED : Outcome.OK);
+    /**
+     * A participant that does not acknowledge has voted yes and counts as crashed, so the others commit without it. At
+     * least one must acknowledge, or they could all recover as uncertain and abort.
+     */
+    static void preCommit(
+            Term term, long patienceNanos, long id, List<Integer> participants, Consumer<Outcome> decide) {
+        term.within(patienceNanos).callAll(participants, group -> new Request.PreCommit(id), acks -> {
+            switch (TerminationProtocol.terminationRule(acks)) {
+                case OK, PRE_COMMITTED -> decide.accept(Outcome.OK);
+                case ABORTED -> decide.accept(Outcome.ABORTED);
+                default -> preCommit(term, patienceNanos, id, participants, decide);
+            }
         });
     }
 

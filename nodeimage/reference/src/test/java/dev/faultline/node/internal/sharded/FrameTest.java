@@ -42,6 +42,8 @@ class FrameTest {
         Frame answer = new Frame.Return(2, 99, Answer.Outcome.CONFLICT);
         assertThat(Frame.decode(CALL.encode())).isEqualTo(CALL);
         assertThat(Frame.decode(answer.encode())).isEqualTo(answer);
+        Frame consensus = new Frame.Consensus(Group.COORDINATOR, new byte[] {1, 2});
+        assertThat(Frame.decode(consensus.encode())).usingRecursiveComparison().isEqualTo(consensus);
     }
 
     @Test

@@ -39,7 +39,7 @@ class ParticipantTest {
         Participant restored = new Participant(1, OPTIONS);
         restored.restore(one.snapshot());
 
-        assertThat(restored.read(scan(0, 5))).isEmpty();
+        assertThat(restored.lockHolders(scan(0, 5))).containsExactly(1L);
         assertThat(restored.apply(prepare(2, write(3, 31)))).isEqualTo(CONFLICT);
         restored.apply(new Request.Decision(1, OK));
         assertThat(value(restored, 3)).isEqualTo(30);
@@ -79,7 +79,7 @@ class ParticipantTest {
         one.apply(new Request.Freeze(2, FIRST));
 
         assertThat(value(two, 3)).isEqualTo(31);
-        assertThat(one.read(scan(3, 4))).contains(WRONG_GROUP);
+        assertThat(one.read(scan(3, 4))).isEqualTo(WRONG_GROUP);
     }
 
     @Test
@@ -98,19 +98,31 @@ class ParticipantTest {
     }
 
     @Test
-    void termination_commits_only_if_someone_has_committed_or_pre_committed_and_none_has_aborted() {
+    void termination_adopts_a_decision_and_otherwise_follows_a_pre_commit() {
         assertThat(TerminationProtocol.terminationRule(List.of(PREPARED, OK))).isEqualTo(OK);
-        assertThat(TerminationProtocol.terminationRule(List.of(PRE_COMMITTED, UNKNOWN)))
-                .isEqualTo(OK);
-        assertThat(TerminationProtocol.terminationRule(List.of(PREPARED, UNKNOWN)))
-                .isEqualTo(ABORTED);
         assertThat(TerminationProtocol.terminationRule(List.of(PRE_COMMITTED, CONFLICT)))
                 .isEqualTo(ABORTED);
+        assertThat(TerminationProtocol.terminationRule(List.of(PREPARED, PRE_COMMITTED, UNKNOWN)))
+                .isEqualTo(PRE_COMMITTED);
+        assertThat(TerminationProtocol.terminationRule(List.of(PREPARED, UNKNOWN)))
+                .isEqualTo(PREPARED);
+    }
+
+    @Test
+    void of_a_pre_commit_and_a_participants_own_abort_the_first_one_wins() {
+        one.apply(prepare(1, write(3, 30)));
+        one.apply(new Request.PreCommit(1));
+        assertThat(one.apply(new Request.AbortIfUncertain(1))).isEqualTo(PRE_COMMITTED);
+
+        one.apply(prepare(2, write(4, 40)));
+        one.apply(new Request.AbortIfUncertain(2));
+        assertThat(one.apply(new Request.PreCommit(2))).isEqualTo(ABORTED);
     }
 
     /** Moves the first shard to group 2, and returns the request that installed it. */
     private Request move() {
-        Answer.Records frozen = (Answer.Records) one.apply(new Request.Freeze(2, FIRST));
+        assertThat(one.apply(new Request.Freeze(2, FIRST))).isEqualTo(OK);
+        Answer.Records frozen = (Answer.Records) one.export(FIRST);
         Request install = new Request.Install(2, FIRST, frozen.records());
         two.apply(install);
         one.apply(new Request.Drop(2, FIRST));
@@ -118,7 +130,7 @@ class ParticipantTest {
     }
 
     private static long value(Participant group, long id) {
-        Answer.Records found = (Answer.Records) group.read(scan(id, id + 1)).orElseThrow();
+        Answer.Records found = (Answer.Records) group.read(scan(id, id + 1));
         return found.records().getOrDefault(row(id), Versioned.ABSENT).number();
     }
 

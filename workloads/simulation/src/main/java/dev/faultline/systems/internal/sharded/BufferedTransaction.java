@@ -34,9 +34,13 @@ final class BufferedTransaction implements Transactions.Transaction {
 
     @Override
     public Map<Long, Long> read(Collection<Long> rows) throws Exception {
-        fetchKeys(rows.stream().map(BufferedTransaction::row).toList());
+        List<Key> keys = new ArrayList<>();
+        rows.forEach(row -> keys.add(row(row)));
+        fetchKeys(keys);
         Map<Long, Long> values = new TreeMap<>();
-        rows.forEach(row -> current(row(row)).forEach(value -> values.put(row, value)));
+        for (Key key : keys) {
+            current(key).forEach(value -> values.put(key.id(), value));
+        }
         return values;
     }
 
@@ -109,7 +113,13 @@ final class BufferedTransaction implements Transactions.Transaction {
     }
 
     private void fetchKeys(Collection<Key> keys) throws Exception {
-        fetch(keys.stream().filter(key -> !wasRead(key)).map(Span::of).toList());
+        List<Span> unread = new ArrayList<>();
+        for (Key key : keys) {
+            if (!wasRead(key)) {
+                unread.add(Span.of(key));
+            }
+        }
+        fetch(unread);
     }
 
     /** What was first read of a key stays, even its absence. If the key has changed since then, the commit will fail. */
@@ -125,7 +135,7 @@ final class BufferedTransaction implements Transactions.Transaction {
     }
 
     private boolean wasRead(Key key) {
-        return spansRead.stream().anyMatch(span -> span.contains(key));
+        return Span.anyContains(spansRead, key);
     }
 
     private List<Long> stored(Key key) {

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShardedSystemTest {
 
@@ -63,6 +65,19 @@ class ShardedSystemTest {
         assertThat(during(partition, "three-phase")).isInvalid().because("half committed");
     }
 
+    /** The first node has voted yes and crashed. When it returns, the nodes that decided without it are down. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"\"n3\" | \"n1\", \"n2\"", "\"n2\" | \"n1\""})
+    void three_phase_commit_stays_atomic_if_the_nodes_crash_in_turn(String first, String others) throws Exception {
+        Path schedule = Files.writeString(results.resolve("schedule.json"), """
+                {"version": 2, "faults": [
+                  {"atMillis": 500, "holdMillis": 1500, "kind": "kill", "targets": [%s]},
+                  {"atMillis": 1700, "holdMillis": 3000, "kind": "kill", "targets": [%s]}]}""".formatted(first, others));
+        assertThat(during(schedule, "three-phase")).isValid();
+    }
+
     @Test
     void an_objective_is_open_if_a_wait_may_have_broken_it_while_the_only_replica_was_down() throws Exception {
         assertThat(killOfN2("single", "time-blocked<3s")).isUnknown().because("did not answer");
@@ -86,8 +101,12 @@ class ShardedSystemTest {
                 "{\"version\": 1, \"faults\": [{\"atMillis\": 500, \"holdMillis\": 4000, " + fault + "}]}");
     }
 
-    /** Many transactions are in flight when the fault begins. */
     private ChaosRun during(String fault, String commit) throws Exception {
+        return during(schedule(fault), commit);
+    }
+
+    /** Many transactions are in flight when the first fault begins. */
+    private ChaosRun during(Path schedule, String commit) throws Exception {
         return test(new AtomicCommit(), 5)
                 .option("commit", commit)
                 .option("coordinator", "single")
@@ -96,7 +115,7 @@ class ShardedSystemTest {
                 .latency(Duration.ofMillis(20))
                 .concurrency("30")
                 .rate(150)
-                .schedule(schedule(fault))
+                .schedule(schedule)
                 .run();
     }
 

@@ -4,13 +4,16 @@ import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -19,19 +22,37 @@ import java.util.stream.Stream;
 
 /**
  * Encodes a type as its declaration describes it: a record as its components, an enum as its ordinal, and a sealed
- * interface as the number of the variant followed by that variant. Components may also be lists, sorted maps, byte arrays,
+ * interface as the number of the variant followed by that variant. Components may also be lists, maps, byte arrays,
  * {@code long}, {@code int} and {@code boolean}. A record must have only one constructor. Changing a declaration changes the format.
  */
 public final class Codec<T> {
+
+    private static final List<Key.Table> TABLES = List.of(Key.Table.values());
+
+    /** Most records that travel are of these types, so they do without reflection. */
+    private static final Map<Class<?>, Format<?>> BY_HAND = Map.of(
+            Key.class,
+            new Format<Key>(
+                    (to, key) -> to.u8(key.table().ordinal()).signed(key.id()).signed(key.sub()),
+                    from -> new Key(oneOf(TABLES, from), from.signed(), from.signed())),
+            Span.class,
+            new Format<Span>(
+                    (to, span) ->
+                            to.u8(span.table().ordinal()).signed(span.from()).signed(span.to()),
+                    from -> new Span(oneOf(TABLES, from), from.signed(), from.signed())),
+            Range.class,
+            new Format<Range>(
+                    (to, range) -> to.signed(range.from()).signed(range.to()),
+                    from -> new Range(from.signed(), from.signed())));
 
     public static final Codec<Frame> FRAME = new Codec<>(Frame.class);
     public static final Codec<Request> REQUEST = new Codec<>(Request.class);
     public static final Codec<Answer> ANSWER = new Codec<>(Answer.class);
 
-    private record Format(BiConsumer<ByteWriter, Object> writer, Function<ByteReader, Object> reader) {}
+    private record Format<V>(BiConsumer<ByteWriter, V> writer, Function<ByteReader, V> reader) {}
 
     private final Class<T> type;
-    private final Format format;
+    private final Format<Object> format;
 
     public Codec(Class<T> type) {
         this.type = type;
@@ -59,53 +80,65 @@ public final class Codec<T> {
         return value;
     }
 
-    private static Format format(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            Type[] arguments = generic.getActualTypeArguments();
-            return generic.getRawType() == List.class
-                    ? list(format(arguments[0]))
-                    : sortedMap(format(arguments[0]), format(arguments[1]));
-        }
-        Class<?> plain = (Class<?>) type;
-        if (plain == long.class || plain == Long.class) {
-            return new Format((to, value) -> to.signed((Long) value), ByteReader::signed);
-        } else if (plain == int.class || plain == Integer.class) {
-            return new Format((to, value) -> to.varint((Integer) value), ByteReader::natural);
-        } else if (plain == boolean.class) {
-            return new Format((to, value) -> to.bool((Boolean) value), ByteReader::bool);
-        } else if (plain == byte[].class) {
-            return new Format((to, value) -> to.bytes((byte[]) value), ByteReader::bytes);
-        } else if (plain.isEnum()) {
-            List<?> constants = List.of(plain.getEnumConstants());
-            return new Format((to, value) -> to.u8(constants.indexOf(value)), from -> oneOf(constants, from));
-        }
-        return plain.isRecord() ? record(plain) : variants(plain);
+    @SuppressWarnings("unchecked") // A format is only given values of the type that it was made for.
+    private static Format<Object> format(Type type) {
+        return (Format<Object>)
+                (type instanceof ParameterizedType generic ? collection(generic) : plain((Class<?>) type));
     }
 
-    private static Format list(Format element) {
-        return new Format(
-                (to, value) -> {
-                    to.varint(((List<?>) value).size());
-                    ((List<?>) value).forEach(each -> element.writer.accept(to, each));
+    private static Format<?> collection(ParameterizedType type) {
+        Type[] arguments = type.getActualTypeArguments();
+        if (type.getRawType() == List.class) {
+            return list(format(arguments[0]));
+        }
+        return map(format(arguments[0]), format(arguments[1]), type.getRawType() == SortedMap.class);
+    }
+
+    private static Format<?> plain(Class<?> type) {
+        if (type == long.class || type == Long.class) {
+            return new Format<Long>(ByteWriter::signed, ByteReader::signed);
+        } else if (type == int.class || type == Integer.class) {
+            return new Format<Integer>(ByteWriter::varint, ByteReader::natural);
+        } else if (type == boolean.class) {
+            return new Format<Boolean>(ByteWriter::bool, ByteReader::bool);
+        } else if (type == byte[].class) {
+            return new Format<byte[]>(ByteWriter::bytes, ByteReader::bytes);
+        } else if (type.isEnum()) {
+            List<?> constants = List.of(type.getEnumConstants());
+            return new Format<Enum<?>>((to, value) -> to.u8(value.ordinal()), from -> (Enum<?>) oneOf(constants, from));
+        }
+        return type.isRecord() ? Objects.requireNonNullElseGet(BY_HAND.get(type), () -> record(type)) : variants(type);
+    }
+
+    private static Format<List<Object>> list(Format<Object> element) {
+        return new Format<>(
+                (to, list) -> {
+                    to.varint(list.size());
+                    for (int i = 0; i < list.size(); i++) {
+                        element.writer.accept(to, list.get(i));
+                    }
                 },
                 from -> {
                     Object[] elements = new Object[from.count()];
-                    Arrays.setAll(elements, i -> element.reader.apply(from));
+                    for (int i = 0; i < elements.length; i++) {
+                        elements[i] = element.reader.apply(from);
+                    }
                     return List.of(elements);
                 });
     }
 
-    private static Format sortedMap(Format keys, Format values) {
-        return new Format(
+    /** A map that is not sorted keeps its order. */
+    private static Format<Map<Object, Object>> map(Format<Object> keys, Format<Object> values, boolean sorted) {
+        return new Format<>(
                 (to, map) -> {
-                    to.varint(((SortedMap<?, ?>) map).size());
-                    ((SortedMap<?, ?>) map).forEach((key, value) -> {
+                    to.varint(map.size());
+                    map.forEach((key, value) -> {
                         keys.writer.accept(to, key);
                         values.writer.accept(to, value);
                     });
                 },
                 from -> {
-                    SortedMap<Object, Object> map = new TreeMap<>();
+                    Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
                     for (int left = from.count(); left > 0; left--) {
                         map.put(keys.reader.apply(from), values.reader.apply(from));
                     }
@@ -113,28 +146,39 @@ public final class Codec<T> {
                 });
     }
 
-    private static Format record(Class<?> type) {
-        RecordComponent[] components = type.getRecordComponents();
-        Method[] accessors =
-                Stream.of(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
-        Format[] formats =
-                Stream.of(components).map(each -> format(each.getGenericType())).toArray(Format[]::new);
+    private record Component(Field field, Format<Object> format) {
+
+        static Component of(RecordComponent component) {
+            try {
+                Field field = component.getDeclaringRecord().getDeclaredField(component.getName());
+                field.setAccessible(true);
+                return new Component(field, Codec.format(component.getGenericType()));
+            } catch (NoSuchFieldException e) {
+                throw new IllegalStateException("no field for " + component, e);
+            }
+        }
+    }
+
+    private static Format<Object> record(Class<?> type) {
+        Component[] components =
+                Stream.of(type.getRecordComponents()).map(Component::of).toArray(Component[]::new);
         Constructor<?> constructor = type.getDeclaredConstructors()[0];
         constructor.setAccessible(true);
-        Method.setAccessible(accessors, true);
-        return new Format(
+        return new Format<>(
                 (to, value) -> {
                     try {
-                        for (int i = 0; i < formats.length; i++) {
-                            formats[i].writer.accept(to, accessors[i].invoke(value));
+                        for (Component component : components) {
+                            component.format.writer.accept(to, component.field.get(value));
                         }
                     } catch (ReflectiveOperationException e) {
                         throw new IllegalStateException("cannot encode " + type, e);
                     }
                 },
                 from -> {
-                    Object[] arguments = new Object[formats.length];
-                    Arrays.setAll(arguments, i -> formats[i].reader.apply(from));
+                    Object[] arguments = new Object[components.length];
+                    for (int i = 0; i < arguments.length; i++) {
+                        arguments[i] = components[i].format.reader.apply(from);
+                    }
                     try {
                         return constructor.newInstance(arguments);
                     } catch (ReflectiveOperationException e) {
@@ -143,13 +187,15 @@ public final class Codec<T> {
                 });
     }
 
-    private static Format variants(Class<?> sealed) {
+    private static Format<Object> variants(Class<?> sealed) {
         List<Class<?>> variants =
                 leaves(sealed).sorted(Comparator.comparing(Class::getName)).toList();
-        List<Format> formats = variants.stream().map(Codec::format).toList();
-        return new Format(
+        List<Format<Object>> formats = variants.stream().map(Codec::format).toList();
+        IdentityHashMap<Class<?>, Integer> numbers = new IdentityHashMap<>();
+        variants.forEach(variant -> numbers.put(variant, numbers.size()));
+        return new Format<>(
                 (to, value) -> {
-                    int number = variants.indexOf(value.getClass());
+                    int number = Objects.requireNonNull(numbers.get(value.getClass()));
                     formats.get(number).writer.accept(to.u8(number), value);
                 },
                 from -> oneOf(formats, from).reader.apply(from));

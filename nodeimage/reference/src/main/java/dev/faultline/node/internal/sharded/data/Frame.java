@@ -3,16 +3,30 @@ package dev.faultline.node.internal.sharded.data;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
+import java.util.Arrays;
 
 /** What travels between two nodes, or between a client and a node. */
 public sealed interface Frame {
 
-    /** The first byte of every frame. The other reference clusters' client protocol never begins with it. */
+    /** The first byte of most frames. The other reference clusters' client protocol never begins with it. */
     byte MAGIC = 'S';
 
-    /** A message between the replicas of one Raft group. */
+    /** The first byte of a {@link Consensus} frame. */
+    byte RAFT = 'R';
+
+    /** A message between the replicas of one Raft group. Most frames are of this kind, so it only gets a short header. */
     @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
-    record Consensus(int group, byte[] message) implements Frame {}
+    record Consensus(int group, byte[] message) implements Frame {
+
+        @Override
+        public byte[] encode() {
+            return new ByteWriter(2 + message.length)
+                    .u8(RAFT)
+                    .u8(group)
+                    .raw(message)
+                    .toBytes();
+        }
+    }
 
     /**
      * A request for the leader of a group.
@@ -39,6 +53,9 @@ public sealed interface Frame {
 
     /** @throws MalformedException if these bytes are no frame */
     static Frame decode(byte[] bytes) {
+        if (bytes.length > 2 && bytes[0] == RAFT) {
+            return new Consensus(bytes[1], Arrays.copyOfRange(bytes, 2, bytes.length));
+        }
         if (!isFrame(bytes)) {
             throw new MalformedException("not a frame of the sharded cluster");
         }

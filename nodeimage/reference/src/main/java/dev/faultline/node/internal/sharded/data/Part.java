@@ -17,8 +17,10 @@ public record Part(List<Range> ranges, ReadWriteSet transaction) {
         SortedMap<Integer, Part> parts = new TreeMap<>();
         for (Span span : whole.reads()) {
             Range positions = placement.positions(span);
-            for (ShardMap.Shard shard : map.overlapping(positions)) {
-                addOnce(of(parts, shard, positions).reads(), span);
+            for (ShardMap.Shard shard : map.shards()) {
+                if (shard.range().overlaps(positions)) {
+                    addOnce(of(parts, shard, positions).reads(), span);
+                }
             }
         }
         whole.versions().forEach((key, version) -> {

@@ -48,12 +48,12 @@ public sealed interface Request {
     /** The coordinator logs its decision, and then sends it to the participants. */
     record Decision(long id, Answer.Outcome outcome) implements Request {}
 
-    /** All participants have acted on the decision. */
-    record End(long id) implements Request {}
+    /** All participants have acted on the decisions of these transactions or sagas. */
+    record End(List<Long> ids) implements Request {}
 
     // To a data group.
 
-    /** Answered with the records, as soon as no prepared transaction is about to write any of them. */
+    /** Answered with the records, once the prepared transactions that are about to write any of them have ended. */
     record Read(long id, Part part) implements Request {}
 
     /** Answered with the outcome for a part that writes nothing. */
@@ -70,6 +70,9 @@ public sealed interface Request {
 
     /** The termination protocol asks for a participant's state. One that has not voted aborts. */
     record StateRequest(long id) implements Request {}
+
+    /** A participant aborts on its own, unless a pre-commit or a decision has come first. Answered with its state. */
+    record AbortIfUncertain(long id) implements Request {}
 
     /** For seeded bugs only: the group forgets what a faulty leader would have kept only in its memory. */
     record Forget() implements Request {}

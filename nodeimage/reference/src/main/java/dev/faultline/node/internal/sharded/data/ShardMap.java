@@ -42,16 +42,17 @@ public record ShardMap(long version, List<Integer> groups, List<Shard> shards) {
         return new ShardMap(1, IntStream.rangeClosed(1, groups).boxed().toList(), List.copyOf(all));
     }
 
-    public List<Shard> overlapping(Range range) {
-        return shards.stream().filter(shard -> shard.range.overlaps(range)).toList();
-    }
-
     public List<Shard> ownedBy(int group) {
         return shards.stream().filter(shard -> shard.group == group).toList();
     }
 
     public Shard at(long position) {
-        return overlapping(Range.at(position)).get(0);
+        for (Shard shard : shards) {
+            if (shard.range.contains(position)) {
+                return shard;
+            }
+        }
+        throw new IllegalArgumentException("no shard has the position " + position);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.faultline.node.internal.sharded.data;
 
 import dev.faultline.node.option.Settings;
+import java.util.List;
 import java.util.SortedMap;
 
 /** The keys of one table whose IDs are at least {@code from} and less than {@code to}, whether they exist or not. */
@@ -12,6 +13,15 @@ public record Span(Key.Table table, long from, long to) {
 
     public boolean contains(Key key) {
         return key.table() == table && key.id() >= from && key.id() < to;
+    }
+
+    public static boolean anyContains(List<Span> spans, Key key) {
+        for (Span span : spans) {
+            if (span.contains(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The entries of {@code records} that lie in this span. */
