@@ -13,4 +13,4 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         named = "faultline.shapes",
         matches = "all",
         disabledReason = "it is slow: run verify -Dfaultline.shapes=all")
-@interface Nightly {}
+public @interface Nightly {}

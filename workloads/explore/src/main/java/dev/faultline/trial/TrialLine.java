@@ -64,7 +64,7 @@ public record TrialLine(Optional<Bug> bug, List<String> words) {
         if (!valueOf("--system").isEmpty()) {
             apart.add(valueOf("--system"));
         }
-        for (int i = 0; i < words.size(); i += 2) {
+        for (int i = 0; i < words.size(); i++) {
             if (words.get(i).equals("--option")) {
                 apart.add(words.get(i + 1));
             }
@@ -148,8 +148,10 @@ public record TrialLine(Optional<Bug> bug, List<String> words) {
         };
     }
 
-    /** Each option has its value after it, and each line says what it runs. */
-    private static List<String> options(String where, List<String> words) {
+    /** Each option but {@code --safety-only} has its value after it, and each line says what it runs. */
+    private static List<String> options(String where, List<String> all) {
+        List<String> words =
+                all.stream().filter(word -> !word.equals("--safety-only")).toList();
         for (int i = 0; i < words.size(); i += 2) {
             if (!words.get(i).startsWith("--")) {
                 throw new IllegalArgumentException(where + "\"" + words.get(i) + "\" is not an option (--name)");
@@ -161,6 +163,6 @@ public record TrialLine(Optional<Bug> bug, List<String> words) {
         if (!words.contains("--workload")) {
             throw new IllegalArgumentException(where + "--workload is missing");
         }
-        return words;
+        return all;
     }
 }

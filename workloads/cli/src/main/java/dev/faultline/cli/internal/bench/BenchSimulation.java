@@ -18,7 +18,7 @@ final class BenchSimulation {
     private static final int ROUNDS = 15;
     private static final int WARM_UP = 20;
     private static final String METHOD =
-            "5 nodes, all faults, 100 operations a second, 90 s; gossip: no faults, 10 s. %d runs to warm up,"
+            "5 nodes unless stated, all faults, 100 operations a second, 90 s; gossip: no faults, 10 s. %d runs to warm up,"
                     + " then %d seeds.%nSpeed is virtual seconds per CPU second of one thread.%n%n";
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();

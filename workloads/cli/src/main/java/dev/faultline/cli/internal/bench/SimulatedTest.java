@@ -21,21 +21,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** Five nodes under every kind of fault and 100 operations a second, as {@code faultline run} makes it. It is not judged. */
+/** A cluster under 100 operations a second, as {@code faultline run} makes it. It is not judged. */
 final class SimulatedTest implements SimulationCase.Simulation {
-    private static final List<String> CONDITIONS = List.of(
-            "--provider",
-            "sim",
-            "--rate",
-            "100",
-            "--time-limit",
-            "90",
-            "--faults",
-            "partition,kill,clock,pause,slow,loss,restart,disk,membership");
+    private static final List<String> CONDITIONS = List.of("--provider", "sim", "--rate", "100", "--time-limit", "90");
 
     private final List<String> arguments;
 
-    /** @param options that say what is tested */
+    /** @param options that say what is tested, and under which faults */
     SimulatedTest(List<String> options) {
         arguments = new ArrayList<>(CONDITIONS);
         arguments.addAll(options);

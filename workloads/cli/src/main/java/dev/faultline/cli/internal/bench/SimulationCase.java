@@ -8,6 +8,8 @@ import java.util.List;
 /** A cluster whose simulation is timed. */
 record SimulationCase(String name, Simulation simulation) {
 
+    private static final String FAULTS = "partition,kill,clock,pause,slow,loss,restart,disk";
+
     /** What is simulated. */
     interface Simulation {
         /**
@@ -31,6 +33,10 @@ record SimulationCase(String name, Simulation simulation) {
         cases.add(leaderless("register log", "--option", "registers=log"));
         cases.add(leaderless("set merge", "--workload", "set"));
         cases.add(leaderless("counter merge", "--workload", "counter", "--option", "consistency=bounds"));
+        for (String workload : List.of("bank", "atomic-commit")) {
+            cases.add(sharded(workload, 3));
+            cases.add(sharded(workload, 5));
+        }
         cases.add(new SimulationCase("gossip 100 nodes", new SimulatedGossip()));
         return cases;
     }
@@ -42,6 +48,19 @@ record SimulationCase(String name, Simulation simulation) {
     }
 
     private static SimulationCase faulty(String name, String... options) {
-        return new SimulationCase(name, new SimulatedTest(List.of(options)));
+        List<String> test = new ArrayList<>(List.of("--faults", FAULTS + ",membership"));
+        test.addAll(List.of(options));
+        return new SimulationCase(name, new SimulatedTest(test));
+    }
+
+    /** Its nodes cannot join or leave, but its groups do. */
+    private static SimulationCase sharded(String workload, int nodes) {
+        List<String> test = List.of(
+                "--system=sharded",
+                "--workload=" + workload,
+                "--nodes=" + nodes,
+                "--faults=" + FAULTS,
+                "--option=resharding=all");
+        return new SimulationCase("sharded " + workload + " " + nodes + " nodes", new SimulatedTest(test));
     }
 }
