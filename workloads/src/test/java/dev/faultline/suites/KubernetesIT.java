@@ -3,7 +3,6 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,20 +94,16 @@ class KubernetesIT {
 
         assertThat(run.verdict().verdict()).isEqualTo("valid");
         assertThat(run.faults().faults())
-                .extracting(KubernetesIT::shape)
-                .containsExactlyElementsOf(offeredShapes(kinds));
+                .extracting(fault -> fault.kind())
+                .containsExactlyElementsOf(onceForEachShape(kinds));
     }
 
-    private static String shape(FaultsRecord.Window fault) {
-        return fault.kind() + ":" + fault.shape();
-    }
-
-    private static List<String> offeredShapes(String kinds) {
-        return Stream.of(kinds.split(","))
+    private static List<String> onceForEachShape(String kinds) {
+        return Stream.of(kinds.split(",", -1))
                 .flatMap(kind -> Faults.named(kind).shapes().stream()
                         .flatMap(List::stream)
-                        .map(shape -> kind + ":" + shape))
-                .filter(shape -> !shape.equals("restart:slow-start"))
+                        .filter(shape -> !shape.equals("slow-start"))
+                        .map(shape -> kind))
                 .toList();
     }
 

@@ -32,6 +32,7 @@ class KubernetesSafetyIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration PACE = Duration.ofSeconds(1);
 
+    private static final String CLIENT = "client: etcd://{host}:{port}\nport: 2379\npeer-ports: [2380]\n";
     private static final String SCRATCH = "      volumes: [{name: scratch, emptyDir: {}}]\n      containers:";
     private static final String STRANGER = """
         ---
@@ -101,7 +102,7 @@ class KubernetesSafetyIT {
                 " ",
                 etcd.kubectl("get pods,services,configmaps,jobs,serviceaccounts,roles,rolebindings -o name")
                         .lines()
-                        .filter(name -> name.contains("/faultline-"))
+                        .filter(name -> name.contains("/faultline-") && !name.contains("/faultline-tested-"))
                         .toList());
     }
 
@@ -131,7 +132,7 @@ class KubernetesSafetyIT {
     void attaching_refuses_what_would_harm_other_pods_or_lose_data() throws Exception {
         etcd.start(RunningEtcd.OPT_IN, RunningEtcd.manifests().replace("      containers:", SCRATCH) + STRANGER);
         Kubectl tester = etcd.tester(directory);
-        String settings = Files.readString(ETCD.resolve("faultline.yaml")) + "service: clients\n";
+        String settings = CLIENT + "service: clients\n";
         String throughService =
                 "run " + etcd.options(tester, Files.writeString(directory.resolve("faultline.yaml"), settings));
 
@@ -141,6 +142,21 @@ class KubernetesSafetyIT {
         assertRefused(start(throughService), "also selects the pod stranger");
         assertThat(etcd.ofPods("spec.ephemeralContainers")).isEmpty();
         awaitNothingLeft();
+    }
+
+    @Test
+    void a_second_run_must_remove_the_data_of_the_first() throws Exception {
+        Kubectl tester = startEtcd(RunningEtcd.OPT_IN);
+        Path file = Files.writeString(directory.resolve("faultline.yaml"), CLIENT);
+        String run = "run " + etcd.options(tester, file) + " --time-limit=3";
+        assertThat(start(run).exitCode()).isZero();
+
+        assertRefused(start(run + " --dry-run"), "an earlier run has written data");
+        assertRefused(
+                start(run), "an earlier run has written data", "delete configmap faultline-tested-statefulset-etcd");
+        Files.writeString(file, CLIENT + "reset: exit 3");
+        assertRefused(start(run), "reset: the command must succeed");
+        assertThat(attach(tester, "--time-limit=3").exitCode()).isZero();
     }
 
     @Test
@@ -240,7 +256,7 @@ class KubernetesSafetyIT {
                 + Duration.ofNanos(System.nanoTime() - killed).toSeconds() + " s after the kill");
         assertThat(etcd.ofPods("status.containerStatuses[0].restartCount")).isEqualTo("0 0 1");
         assertThat(objectsOfFaultline()).contains("configmap/faultline-watchdog");
-        assertValid(attach(tester, "--faults=partition --targets=one --time-limit=15"), "partition");
+        assertValid(attach(tester, "--faults=partition --targets=one --fault-hold=4s --time-limit=12"), "partition");
         awaitNothingLeft();
     }
 

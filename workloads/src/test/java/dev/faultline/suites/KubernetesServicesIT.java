@@ -68,7 +68,11 @@ class KubernetesServicesIT {
                 .settings(RunningEtcd.EXAMPLE.resolve("faultline.yaml"))
                 .kubeconfig(KUBERNETES.cluster().kubeconfig())
                 .context(KUBERNETES.cluster().context());
-        return Chaos.test(system.build(), new Register()).rate(60).seed(1).results(folder.resolve("results"));
+        return Chaos.test(system.build(), new Register())
+                .targets("one")
+                .rate(60)
+                .seed(1)
+                .results(folder.resolve("results"));
     }
 
     /** Does for these pods what kube-proxy's option {@code --masquerade-all} does for all. */
@@ -119,7 +123,7 @@ class KubernetesServicesIT {
         Chaos test = attach(manifests());
         masquerade();
 
-        ChaosRun run = test.faults("partition:one")
+        ChaosRun run = test.faults("partition:nodes")
                 .option("reads", "serializable")
                 .timeLimit(Duration.ofSeconds(16))
                 .run();
@@ -141,7 +145,7 @@ class KubernetesServicesIT {
         masquerade();
 
         ChaosRun run =
-                test.faults("partition:one").timeLimit(Duration.ofSeconds(16)).run();
+                test.faults("partition:nodes").timeLimit(Duration.ofSeconds(16)).run();
 
         assertThat(run).isUnknown();
         assertThat(proof(run, "partition").summary()).contains("may have passed the rules", "to the Service any");
@@ -150,7 +154,7 @@ class KubernetesServicesIT {
     @Test
     void if_they_keep_the_source_address_a_partition_is_proved_but_no_slow_or_lossy_link() throws Exception {
         ChaosRun run = attach(manifests())
-                .faults("partition:one", "slow:link", "loss")
+                .faults("partition:nodes", "slow:link", "loss")
                 .faultHold(Duration.ofSeconds(5))
                 .timeLimit(Duration.ofSeconds(35))
                 .run();

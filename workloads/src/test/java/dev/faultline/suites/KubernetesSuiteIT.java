@@ -29,7 +29,7 @@ class KubernetesSuiteIT {
             faults = {"kill", "pod-delete"},
             targets = "leader",
             rate = 30,
-            seconds = 40,
+            seconds = 45,
             seed = 1)
     class WithCommands {
         static final SystemUnderTest SYSTEM = KubernetesSystem.of(RunningEtcd.EXAMPLE.toString())

@@ -101,11 +101,18 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
             nodes.add(new PodNode(site, member, subject.controllerOf(member), pods.get(nodes.size())));
         }
         subject.service().ifPresent(service -> EntryService.route(site, service, nodes));
+        EarlierData data = new EarlierData(client(), namespace(), subject);
+        if (attached()) {
+            data.remove(nodes);
+        }
         followLogs();
         this.events = site.namespace()
                 .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
         AllAtOnce.each(nodes, node -> node.pod().process());
+        if (attached()) {
+            data.mark();
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task catches its failures

@@ -16,6 +16,7 @@ import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Preflight;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,12 @@ public final class KubernetesSource implements ProviderSource {
     public List<String> dryRun(Function<Map<String, String>, List<String>> faults) {
         Preflight found = examine(false);
         List<String> kinds = faults.apply(lacking(found));
-        return DryRun.steps(choice, manifests(), found.allowsTools() && !areOnlyOfApi(kinds), kinds);
+        List<String> steps =
+                new ArrayList<>(DryRun.steps(choice, manifests(), found.allowsTools() && !areOnlyOfApi(kinds), kinds));
+        choice.namespace()
+                .ifPresent(namespace ->
+                        steps.addAll(1 + manifests().size(), new EarlierData(client, namespace, subject).steps()));
+        return steps;
     }
 
     /** Such a run leaves the pods without ephemeral containers, and their traffic without proxies. */

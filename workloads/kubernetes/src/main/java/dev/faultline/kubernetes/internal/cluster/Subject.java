@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param members one for each node
  * @param controllers those of the members, by name
  * @param service the Service through which clients connect; empty if they connect to pods
+ * @param reset the command that removes the data of earlier runs, which has no words if there is nothing to remove
  * @param startsWithin how long the pods may take to become ready
  * @param guarantees what the settings tell the command hunt
  */
@@ -26,6 +27,7 @@ public record Subject(
         List<Topology.Member> members,
         Map<String, Controller> controllers,
         Optional<String> service,
+        Optional<List<String>> reset,
         Duration startsWithin,
         StatedGuarantees guarantees) {
 

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -65,7 +66,10 @@ public final class Leftovers {
             return Optional.empty();
         }
         ledger.read().ifPresent(ledger::settle);
-        client.resource(namespace).delete();
+        // Its cluster-wide objects go first, because a webhook or an APIService among them could block the deletion.
+        client.resource(namespace)
+                .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                .delete();
         return Optional.of(name);
     }
 }

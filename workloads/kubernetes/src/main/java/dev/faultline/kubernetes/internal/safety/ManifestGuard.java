@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.function.Predicate;
@@ -72,6 +73,20 @@ public final class ManifestGuard {
                         .map(object ->
                                 title(object) + " in " + object.getMetadata().getNamespace())
                         .toList());
+        // Their claims would outlive the run, and they would adopt existing claims of the same names.
+        reject(
+                "StatefulSets with volume claims in other namespaces",
+                "remove them or their metadata.namespace",
+                objects.stream()
+                        .filter(object -> isOutside(object, namespace) && hasClaims(object))
+                        .map(ManifestGuard::title)
+                        .toList());
+    }
+
+    private static boolean hasClaims(HasMetadata object) {
+        return object instanceof StatefulSet set
+                && set.getSpec() != null
+                && !set.getSpec().getVolumeClaimTemplates().isEmpty();
     }
 
     /** Whether the object does not live in this namespace. */

@@ -125,7 +125,9 @@ public final class Watchdog implements AutoCloseable {
         try {
             ledger.write(uid, null, Ledger.HEARTBEAT, Long.toString(beats.incrementAndGet()));
         } catch (RuntimeException e) {
-            LOG.warn("a heartbeat did not reach the watchdog: {}", e.getMessage());
+            if (!heart.isShutdown()) {
+                LOG.warn("a heartbeat did not reach the watchdog: {}", e.getMessage());
+            }
         }
     }
 

@@ -34,6 +34,7 @@ public record Description(ForeignServices settings, Subject subject) {
     public static final String ANNOTATION = "faultline.dev/settings";
 
     private static final String SERVICE = "service";
+    private static final String RESET = "reset";
     private static final Duration TO_START = Duration.ofMinutes(3);
     private static final Pattern RUNNING = Pattern.compile("(statefulset|deployment)/([a-z0-9][a-z0-9.-]*)");
 
@@ -150,7 +151,7 @@ public record Description(ForeignServices settings, Subject subject) {
             throw service.get().wrong("cannot be combined with leader, because the Service decides which pod answers");
         }
         ForeignServices settings = new ForeignServices(
-                service.isPresent() ? section.without(SERVICE) : section,
+                section.without(SERVICE).without(RESET),
                 sets.stream().map(PodSet::outline).toList());
         return new Description(
                 settings,
@@ -159,8 +160,20 @@ public record Description(ForeignServices settings, Subject subject) {
                         settings.members(),
                         controllers,
                         service.map(Setting::text),
+                        section.get(RESET).map(Description::command),
                         settings.startsWithin().orElse(TO_START),
                         settings.guarantees()));
+    }
+
+    private static List<String> command(Setting reset) {
+        if (reset.isEmpty()
+                || (reset.isText() ? reset.text().isBlank() : reset.texts().isEmpty())) {
+            throw reset.wrong("must be a command, or none if the test writes no data");
+        }
+        if (!reset.isText()) {
+            return reset.texts();
+        }
+        return reset.text().equals("none") ? List.of() : List.of("/bin/sh", "-ec", reset.text());
     }
 
     /** Paths in the file are relative to it. */

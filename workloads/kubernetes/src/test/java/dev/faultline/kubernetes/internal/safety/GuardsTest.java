@@ -68,6 +68,17 @@ class GuardsTest {
     }
 
     @Test
+    void aStatefulSetInAnotherNamespaceMayHaveNoVolumeClaims() {
+        List<HasMetadata> objects =
+                objects("---\n{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: payments},"
+                        + " spec: {volumeClaimTemplates: [{metadata: {name: data}}]}}");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> allowing("namespace/payments").check(objects, "run"))
+                .withMessageContaining("volume claims in other namespaces (StatefulSet db)");
+    }
+
+    @Test
     void attachingRefusesWhatCouldLoseData() {
         assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), false)).isEmpty();
         assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), true))

@@ -51,6 +51,19 @@ class DescriptionTest {
                         new Topology.Member("n2", "etcd-1", "etcd", null, ports));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        del $$kind | /bin/sh,-ec,del $kind
+        [del, all] | del,all
+        none       | ''
+        """)
+    void resetIsAShellCommandOrAListOfWordsOrNone(String setting, String words) throws IOException {
+        Description description = read(workload("StatefulSet", "etcd", 1, 2379, ""), CLIENT + "reset: " + setting);
+
+        assertThat(description.subject().reset().map(command -> String.join(",", command)))
+                .contains(words);
+    }
+
     @Test
     void groupsAreThoseOfComposeAndOtherWorkloadsAreNoNodes() throws IOException {
         String manifests = workload("Deployment", "mail", 1, 25, "")
@@ -104,6 +117,7 @@ class DescriptionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        reset: []               | reset: must be a command
         prot: 1                 | faultline.yaml:2: x-faultline.prot
         nodes: [db]             | there is no service named db (etcd)
         backup: {}              | backup: is supported only in Compose files
