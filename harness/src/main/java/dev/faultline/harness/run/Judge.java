@@ -368,7 +368,7 @@ public final class Judge {
             details.put(VerdictRecords.SAFETY_ONLY, true);
         }
         if (causes.isEmpty() && !asked) {
-            UnexplainedErrors.unseenReturn(service(history), faults, workload.answers())
+            UnexplainedErrors.unseenReturn(service(history), faults, workload.answers(), failover())
                     .ifPresent(remark -> details.put(Finding.REMARK, remark));
         }
         details.put("causes", causes);

@@ -6,22 +6,15 @@ import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.store.FaultsRecord;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds errors that no fault explains. Checkers skip operations with errors, so such errors can hide a loss or an outage. */
 final class UnexplainedErrors {
-    private static final long FINAL_OUTAGE_NANOS_MAX = 5_000_000_000L;
-    private static final Pattern WRITES = Pattern.compile(":?(w|append)");
+    static final long FINAL_OUTAGE_NANOS_MAX = 5_000_000_000L;
 
     private UnexplainedErrors() {}
 
@@ -45,68 +38,8 @@ final class UnexplainedErrors {
      * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
     static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers, Duration failover) {
-        return totalOutage(history, faults, answers).or(() -> stalledKind(history, faults, answers, failover));
-    }
-
-    private static Optional<String> stalledKind(
-            History history, FaultsRecord faults, Set<String> answers, Duration failover) {
-        long excused = faults.faults().isEmpty() ? 0 : failover.toNanos();
-        for (List<Operation> errors : lastErrors(history, faults, answers)) {
-            Operation last = errors.get(errors.size() - 1);
-            long nanos = last.invokedAt() - errors.get(0).invokedAt();
-            if (nanos > FINAL_OUTAGE_NANOS_MAX + excused) {
-                return Optional.of(String.format(
-                        Locale.ROOT,
-                        "no %s succeeded in its last %.1f s, although no fault was active; the last one ended with: %s",
-                        kind(last),
-                        nanos / 1e9,
-                        last.error()));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * For each kind of operation that once succeeded, its errors after both its last success and the last heal, if it had
-     * any. A refusal is left out if its node refused in the same way just before the first fault, as a standby does.
-     */
-    private static List<List<Operation>> lastErrors(History history, FaultsRecord faults, Set<String> answers) {
-        long firstFault = faults.faults().stream()
-                .mapToLong(FaultsRecord.Window::injectStart)
-                .min()
-                .orElse(Long.MAX_VALUE);
-        long healed = lastHeal(faults);
-        Map<List<String>, Set<String>> usualRefusals = new HashMap<>();
-        Map<String, List<Operation>> errors = new TreeMap<>();
-        for (Operation operation : history.operations()) {
-            Reply reply = Reply.to(operation, answers);
-            String kind = kind(operation);
-            String error = String.valueOf(operation.error());
-            Set<String> usual = usualRefusals.computeIfAbsent(List.of(node(operation), kind), any -> new HashSet<>());
-            if (operation.completedAt() < firstFault && reply.serves()) {
-                usual.clear();
-            } else if (operation.completedAt() < firstFault && reply == Reply.REFUSED) {
-                usual.add(error);
-            }
-            if (reply.serves()) {
-                errors.computeIfAbsent(kind, any -> new ArrayList<>()).clear();
-            } else if (operation.invokedAt() >= healed
-                    && errors.containsKey(kind)
-                    && (reply == Reply.UNKNOWN || !usual.contains(error))) {
-                errors.get(kind).add(operation);
-            }
-        }
-        return errors.values().stream().filter(list -> !list.isEmpty()).toList();
-    }
-
-    /** The function, except that transactions that write are a kind of their own. */
-    private static String kind(Operation operation) {
-        boolean writes = operation.argument() instanceof List<?> steps
-                && steps.stream()
-                        .anyMatch(step -> step instanceof List<?> parts
-                                && !parts.isEmpty()
-                                && WRITES.matcher(String.valueOf(parts.get(0))).matches());
-        return writes ? "writing " + operation.function() : operation.function();
+        return totalOutage(history, faults, answers)
+                .or(() -> new StalledOperations(history, faults, answers).outage(failover));
     }
 
     private static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
@@ -135,29 +68,21 @@ final class UnexplainedErrors {
     }
 
     /** A remark for a run that ended too soon after its last heal to show an outage or the end of one. */
-    static Optional<String> unseenReturn(History history, FaultsRecord faults, Set<String> answers) {
+    static Optional<String> unseenReturn(History history, FaultsRecord faults, Set<String> answers, Duration failover) {
         long healed = lastHeal(faults);
         boolean tried = history.operations().stream().anyMatch(operation -> operation.invokedAt() > healed);
         if (healed == 0 || !tried) {
             return Optional.empty();
         }
-        List<Operation> served = servedAfter(healed, history, answers);
-        if (served.isEmpty()) {
+        if (servedAfter(healed, history, answers).isEmpty()) {
             return Optional.of(
                     "no operation succeeded after the last fault was healed, so only the readiness check shows"
                             + " that the system recovered; raise --time-limit");
         }
-        Set<String> returned = served.stream().map(UnexplainedErrors::kind).collect(Collectors.toSet());
-        return lastErrors(history, faults, answers).stream()
-                .map(errors -> kind(errors.get(0)))
-                .filter(kind -> !returned.contains(kind))
-                .findFirst()
-                .map(function ->
-                        "every " + function + " after the last heal ended with an error, so the run does not show"
-                                + " that the system serves them again; raise --time-limit");
+        return new StalledOperations(history, faults, answers).remark(failover);
     }
 
-    private static long lastHeal(FaultsRecord faults) {
+    static long lastHeal(FaultsRecord faults) {
         return faults.faults().stream()
                 .mapToLong(window -> window.healEnd() == null ? Long.MAX_VALUE : window.healEnd())
                 .max()

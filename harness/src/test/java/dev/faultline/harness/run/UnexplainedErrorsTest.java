@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Window;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,10 @@ class UnexplainedErrorsTest {
 
     private static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers) {
         return UnexplainedErrors.finalOutage(history, faults, answers, Duration.ofSeconds(3));
+    }
+
+    private static Optional<String> unseenReturn(History history, FaultsRecord faults, Set<String> answers) {
+        return UnexplainedErrors.unseenReturn(history, faults, answers, Duration.ofSeconds(3));
     }
 
     /** One read each second: {@code +} succeeds, and {@code -} fails with this error. */
@@ -78,10 +83,8 @@ class UnexplainedErrorsTest {
     @Test
     void a_brief_silence_after_the_last_heal_gets_a_remark() throws IOException {
         FaultsRecord faults = Recorded.faults(Recorded.proved());
-        assertThat(UnexplainedErrors.unseenReturn(reads("++---", "locked"), faults, Set.of()))
-                .isPresent();
-        assertThat(UnexplainedErrors.unseenReturn(reads("++--+", "locked"), faults, Set.of()))
-                .isEmpty();
+        assertThat(unseenReturn(reads("++---", "locked"), faults, Set.of())).isPresent();
+        assertThat(unseenReturn(reads("++--+", "locked"), faults, Set.of())).isEmpty();
     }
 
     @Test
@@ -116,8 +119,7 @@ class UnexplainedErrorsTest {
                 readOnlyUntil(12_000).failed(0, 200, 210, "write", 2).history();
         for (History history : new History[] {returned, refusedBeforeToo}) {
             assertThat(finalOutage(history, faults, Set.of())).isEmpty();
-            assertThat(UnexplainedErrors.unseenReturn(history, faults, Set.of()))
-                    .isEmpty();
+            assertThat(unseenReturn(history, faults, Set.of())).isEmpty();
         }
     }
 
@@ -141,11 +143,54 @@ class UnexplainedErrorsTest {
     }
 
     @Test
+    void writes_that_stay_away_through_two_gaps_between_faults_are_an_outage() {
+        FaultsRecord faults = Recorded.faults(Recorded.proved(), pause(6_500, 7_000), pause(11_500, 12_000));
+        assertThat(finalOutage(readOnlyUntil(12_500).history(), faults, Set.of()))
+                .hasValueSatisfying(cause -> assertThat(cause).contains("no write succeeded in its last 8.0 s"));
+        assertThat(finalOutage(
+                        readOnlyUntil(12_500).write(0, 6_700, 6_710, "a", 3).history(), faults, Set.of()))
+                .isEmpty();
+    }
+
+    private static Window pause(long fromMillis, long toMillis) {
+        List<String> none = List.of();
+        long from = Recorded.nanos(fromMillis);
+        long to = Recorded.nanos(toMillis);
+        return new Window(
+                "F",
+                "pause",
+                "one",
+                "pause n3",
+                none,
+                List.of(),
+                List.of(),
+                none,
+                none,
+                from,
+                from,
+                to,
+                to,
+                1,
+                Recorded.PROOF,
+                null);
+    }
+
+    @Test
+    void a_replica_that_stays_broken_gets_a_remark() {
+        Recorded run = new Recorded().write(0, 100, 110, "a", 1);
+        for (long at = 6000; at < 9000; at += 100) {
+            run.failed(0, at, at + 1, "write", 2).write(0, at + 2, at + 3, "a", 1);
+        }
+        assertThat(unseenReturn(run.history(), Recorded.faults(Recorded.proved()), Set.of()))
+                .hasValueSatisfying(remark -> assertThat(remark).startsWith("20 of the last 40 write operations"));
+    }
+
+    @Test
     void writes_that_may_still_wait_for_a_failover_get_a_remark() {
         FaultsRecord faults = Recorded.faults(Recorded.proved());
         History history = readOnlyUntil(10_000).history();
         assertThat(finalOutage(history, faults, Set.of())).isEmpty();
-        assertThat(UnexplainedErrors.unseenReturn(history, faults, Set.of()))
+        assertThat(unseenReturn(history, faults, Set.of()))
                 .hasValueSatisfying(remark -> assertThat(remark).startsWith("every write after the last heal"));
     }
 
