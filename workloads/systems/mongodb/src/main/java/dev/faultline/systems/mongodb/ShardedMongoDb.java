@@ -24,6 +24,7 @@ public final class ShardedMongoDb extends MongoSystem implements KillsAllProcess
     private static final ReplicaSet CONFIG = new ReplicaSet("config", 27019, "--configsvr", 0);
     private static final ReplicaSet DATA = new ReplicaSet("data", 27018, "--shardsvr", 1);
     private static final String ROUTER = "mongos --port " + PORT;
+    private static final List<String> PROGRAMS = List.of(DATA.program(), CONFIG.program(), ROUTER);
     private static final String ROUTER_LOG = "/var/log/faultline/mongos.log";
 
     @Override
@@ -39,6 +40,9 @@ public final class ShardedMongoDb extends MongoSystem implements KillsAllProcess
 
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
+        if (!fresh) {
+            killAll(node); // if only one process has exited, the others still hold their ports
+        }
         CONFIG.start(node);
         DATA.start(node);
         launch(node, ROUTER_LOG, ROUTER + " --configdb " + CONFIG.address(cluster));
@@ -83,20 +87,26 @@ public final class ShardedMongoDb extends MongoSystem implements KillsAllProcess
                 .verifies("config.chunks names the other shard as the owner of a chunk that has documents"));
     }
 
+    /** Empty unless all three processes run, so that the unexpected exit of any of them is reported. */
     @Override
     public Optional<Process> process(Node node) {
-        return processes(node).findFirst();
+        List<Process> running = processes(node).toList();
+        return running.size() == PROGRAMS.size() ? Optional.of(running.get(0)) : Optional.empty();
     }
 
     private static Stream<Process> processes(Node node) {
-        return Stream.of(ROUTER, CONFIG.program(), DATA.program())
-                .flatMap(program -> Processes.oldest(node, program).stream());
+        return PROGRAMS.stream().flatMap(program -> Processes.oldest(node, program).stream());
     }
 
+    /** It waits for all three processes to end, because {@link #process} is empty as soon as one has. */
     @Override
     public void killAll(Node node) {
         String ids = processes(node).map(process -> " " + process.pid()).collect(Collectors.joining());
-        node.shell().script("kill -KILL" + ids + " 2>/dev/null; true").orThrow();
+        node.shell()
+                .script(
+                        "kill -KILL" + ids + " 2>/dev/null; for p in" + ids
+                                + "; do while grep -qs '^State:[[:space:]]*[^ZX[:space:]]' /proc/$p/status; do sleep 0.05; done; done")
+                .orThrow();
     }
 
     @Override
