@@ -87,9 +87,10 @@ abstract class MongoSystem
         return common.alarm("\"s\":\"F\",");
     }
 
+    /** MongoDB guarantees linearizable reads only of single documents, and a set has many. */
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        return clients.readGuarantee(options);
+        return ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override
