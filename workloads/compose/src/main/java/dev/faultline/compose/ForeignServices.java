@@ -110,6 +110,14 @@ public final class ForeignServices {
         return List.copyOf(members);
     }
 
+    /** The setting {@code data} that applies to this service. */
+    public Optional<String> data(String service) {
+        return trial.groups().stream()
+                .filter(group -> group.services().stream().map(Service::name).anyMatch(service::equals))
+                .flatMap(group -> group.data().stream())
+                .findFirst();
+    }
+
     public Optional<Duration> startsWithin() {
         return trial.limits().start();
     }

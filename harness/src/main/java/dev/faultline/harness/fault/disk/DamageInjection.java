@@ -70,7 +70,8 @@ final class DamageInjection implements Injection {
         if (!revival.gone(node)) {
             throw new IllegalStateException("the process on " + node + " is still running");
         }
-        List<String> all = node.shell()
+        List<String> all = new NodeDisk(field.cluster(), node)
+                .shell()
                 .script("cd '" + directory
                         + "' && find . -type f -size +0 ! -name '.faultline*' ! -name lock ! -name '*.tmp'"
                         + " -printf '%P\\n"
@@ -89,12 +90,16 @@ final class DamageInjection implements Injection {
         }
         String file = files.get(fault.seed() % files.size());
         String before = digest(node, file);
-        String said = new NodeDisk(node).command(fault.shape(), file, Integer.toString(fault.seed()));
+        String said = new NodeDisk(field.cluster(), node).command(fault.shape(), file, Integer.toString(fault.seed()));
         damages.put(node.name(), new Damage(said.replace('\t', ' '), before, digest(node, file)));
     }
 
     private String digest(Node node, String file) {
-        return node.shell().exec("sha256sum", directory + "/" + file).orThrow().split(" ")[0];
+        return new NodeDisk(field.cluster(), node)
+                .shell()
+                .exec("sha256sum", directory + "/" + file)
+                .orThrow()
+                .split(" ")[0];
     }
 
     @Override

@@ -166,9 +166,10 @@ public final class DiskFault implements FaultKind {
         if (possibleOn(field.system())) {
             AllAtOnce.each(
                     field.cluster().nodes(),
-                    node -> node.shell()
-                            .script("[ ! -S /run/faultline/disk.sock ] || faultline-disk clear")
-                            .orThrow());
+                    node -> NodeDisk.shell(field.cluster(), node)
+                            .ifPresent(
+                                    shell -> shell.script("[ ! -S /run/faultline/disk.sock ] || faultline-disk clear")
+                                            .orThrow()));
         }
         return List.of();
     }

@@ -49,7 +49,7 @@ final class FailingDiskInjection implements Injection {
         probeWhole(before);
         AllAtOnce.each(nodes, node -> {
             calls.put(node.name(), count(node));
-            new NodeDisk(node).command(words());
+            new NodeDisk(field.cluster(), node).command(words());
         });
         long stood = field.clock().nanos();
         probe(first);
@@ -75,19 +75,19 @@ final class FailingDiskInjection implements Injection {
     }
 
     private long count(Node node) {
-        return new NodeDisk(node).stats().getOrDefault(counter(), 0L);
+        return new NodeDisk(field.cluster(), node).stats().getOrDefault(counter(), 0L);
     }
 
     private void probe(Map<String, Probe> probes) {
-        AllAtOnce.each(nodes, node -> probes.put(node.name(), new NodeDisk(node).probe(directory)));
+        AllAtOnce.each(nodes, node -> probes.put(node.name(), new NodeDisk(field.cluster(), node).probe(directory)));
     }
 
     /** A machine that is busy elsewhere holds up many a write, but hardly dozens in a row. */
     private void probeWhole(Map<String, Probe> probes) {
         AllAtOnce.each(nodes, node -> {
-            Probe probe = new NodeDisk(node).probe(directory);
+            Probe probe = new NodeDisk(field.cluster(), node).probe(directory);
             for (int looks = 1; looks < LOOKS && shows(probe); looks++) {
-                probe = new NodeDisk(node).probe(directory);
+                probe = new NodeDisk(field.cluster(), node).probe(directory);
             }
             probes.put(node.name(), probe);
         });
@@ -110,7 +110,7 @@ final class FailingDiskInjection implements Injection {
 
     @Override
     public void heal() {
-        AllAtOnce.each(nodes, node -> new NodeDisk(node).command("clear"));
+        AllAtOnce.each(nodes, node -> new NodeDisk(field.cluster(), node).command("clear"));
         AllAtOnce.each(nodes, this::endIfGivenUp);
         revival.startWhereNoneRuns(nodes);
         probeWhole(after);

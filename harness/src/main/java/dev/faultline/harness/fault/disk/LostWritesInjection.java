@@ -50,7 +50,7 @@ final class LostWritesInjection implements Injection {
         if (lies()) {
             AllAtOnce.each(nodes, node -> {
                 lies.put(node.name(), liedTo(node));
-                new NodeDisk(node).command("lie");
+                new NodeDisk(field.cluster(), node).command("lie");
             });
         } else {
             AllAtOnce.each(nodes, this::awaitSomethingToLose);
@@ -63,8 +63,8 @@ final class LostWritesInjection implements Injection {
         return fault.shape().equals("lie");
     }
 
-    private static long liedTo(Node node) {
-        return new NodeDisk(node).stats().getOrDefault("syncsLiedTo", 0L);
+    private long liedTo(Node node) {
+        return new NodeDisk(field.cluster(), node).stats().getOrDefault("syncsLiedTo", 0L);
     }
 
     /**
@@ -72,7 +72,7 @@ final class LostWritesInjection implements Injection {
      * What was unsynced before does not end the wait: it may be room that was set aside, which reads the same when it is lost.
      */
     private void awaitSomethingToLose(Node node) {
-        NodeDisk disk = new NodeDisk(node);
+        NodeDisk disk = new NodeDisk(field.cluster(), node);
         long before = fault.shape().equals("torn") ? 0 : disk.stats().getOrDefault(UNSYNCED, 0L);
         if (fault.shape().equals("torn")) {
             disk.command("stall", "torn");
@@ -92,7 +92,7 @@ final class LostWritesInjection implements Injection {
     private void crash() {
         AllAtOnce.each(nodes, node -> revival.signal(node, Objects.requireNonNull(victims.get(node.name())), "-KILL"));
         AllAtOnce.each(nodes, node -> {
-            NodeDisk disk = new NodeDisk(node);
+            NodeDisk disk = new NodeDisk(field.cluster(), node);
             String said = fault.shape().equals("torn")
                     ? disk.command("lose", "torn", Integer.toString(fault.seed()))
                     : disk.command("lose");

@@ -3,14 +3,17 @@ package dev.faultline.harness.fault.disk;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,10 +23,20 @@ public final class NodeDisk {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String STORE = "/var/lib/faultline-disk";
 
-    private final Node node;
+    private final Shell shell;
 
-    NodeDisk(Node node) {
-        this.node = node;
+    NodeDisk(Cluster cluster, Node node) {
+        this.shell =
+                shell(cluster, node).orElseThrow(() -> new IllegalStateException(node + " has no disk that can fail"));
+    }
+
+    /** The shell that reaches the node's disk; empty if the cluster knows that there is none. */
+    static Optional<Shell> shell(Cluster cluster, Node node) {
+        return cluster instanceof ManagedProcesses managed ? managed.disk(node) : Optional.of(node.shell());
+    }
+
+    Shell shell() {
+        return shell;
     }
 
     /** Puts a disk below the data of a system that has not been started yet, on every node. */
@@ -36,23 +49,27 @@ public final class NodeDisk {
         }
         AllAtOnce.each(cluster.nodes(), node -> {
             node.shell().exec("mkdir", "-p", has.dataDirectory()).orThrow();
-            new NodeDisk(node).command("mount", STORE, has.dataDirectory());
+            new NodeDisk(cluster, node).command("mount", STORE, has.dataDirectory());
         });
     }
 
     /** All that the disks hold by now is durable, names too, as some time after a set-up. */
     public static void sync(Cluster cluster) {
-        if (cluster instanceof InjectsFaults) {
+        if (cluster instanceof InjectsFaults && !(cluster instanceof ManagedProcesses)) {
             return;
         }
-        AllAtOnce.each(cluster.nodes(), node -> new NodeDisk(node).command("sync"));
+        AllAtOnce.each(
+                cluster.nodes().stream()
+                        .filter(node -> shell(cluster, node).isPresent())
+                        .toList(),
+                node -> new NodeDisk(cluster, node).command("sync"));
     }
 
     /** Performs a command of {@code faultline-disk} and returns what it printed. */
     String command(String... words) {
         List<String> command = new ArrayList<>(List.of("faultline-disk"));
         command.addAll(Arrays.asList(words));
-        return node.shell().exec(PATIENCE, command).orThrow();
+        return shell.exec(PATIENCE, command).orThrow();
     }
 
     /** The helper's counters, by name. */
@@ -86,6 +103,6 @@ public final class NodeDisk {
     Probe probe(String directory) {
         String script = "LC_ALL=C dd if=/dev/zero of='" + directory
                 + "/.faultline-probe' bs=512 count=1 conv=fsync 2>&1 || true";
-        return Probe.of(node.shell().exec(PATIENCE, List.of("sh", "-c", script)).orThrow());
+        return Probe.of(shell.exec(PATIENCE, List.of("sh", "-c", script)).orThrow());
     }
 }

@@ -19,6 +19,9 @@ public interface ManagedProcesses {
      */
     Shell.Result signal(Node node, long pid, String signal);
 
+    /** The shell beside the node's fault-injecting file system, which outlives the processes; empty if the node has none. */
+    Optional<Shell> disk(Node node);
+
     /** Sends a signal in the way that this cluster needs. */
     static Shell.Result signal(Cluster cluster, Node node, long pid, String signal) {
         return cluster instanceof ManagedProcesses managed

@@ -10,6 +10,7 @@ import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Await;
 import dev.faultline.kubernetes.internal.safety.Undo;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +36,18 @@ final class BoundPod implements AutoCloseable {
     private final Pod pod;
     private final String container;
     private volatile @Nullable Tools network;
+    private volatile @Nullable Tools disk;
+    private volatile @Nullable Limited limited;
+    private volatile boolean diskStalls;
     private volatile ClockOffset offset = new ClockOffset(0, 0);
     private @Nullable Incarnation incarnation;
     private @Nullable Undo release;
 
     /** One start of the main container. */
     private record Incarnation(String id, Tools tools, Optional<SystemUnderTest.Process> process) {}
+
+    /** A start of the main container whose limits a fault has changed. */
+    private record Limited(String id, Tools tools) {}
 
     /** @param container the one that runs the system */
     BoundPod(Site site, Pod pod, String container) {
@@ -193,20 +201,22 @@ final class BoundPod implements AutoCloseable {
         String id = runningId().orElse("");
         Shell shell = shell();
         recordRelease();
-        shell.exec("faultline-signal", "STOP", pid).orThrow();
+        if (diskStalls) {
+            shell.exec("timeout", "1", "faultline-signal", "STOP", pid);
+        } else {
+            shell.exec("faultline-signal", "STOP", pid).orThrow();
+        }
         Undo.image(pod, container, NO_IMAGE).apply(site.client());
         try {
             shell.exec("faultline-signal", "KILL", pid);
         } catch (ShellException e) {
             LOG.debug("the shell in {} ended with the killed container", name(), e);
         }
+        if (diskStalls) {
+            return new Shell.Result(0, "", "");
+        }
         awaitEnd(id, TO_END);
-        Optional<Integer> exit = now().flatMap(now -> PodWatch.status(now, container))
-                .map(status -> status.getState().getTerminated() != null
-                        ? status.getState().getTerminated()
-                        : status.getLastState().getTerminated())
-                .filter(ended -> String.valueOf(ended.getContainerID()).endsWith(id))
-                .map(ended -> ended.getExitCode());
+        Optional<Integer> exit = ending(id).map(ContainerStateTerminated::getExitCode);
         return exit.equals(Optional.of(137))
                 ? new Shell.Result(0, "", "")
                 : new Shell.Result(
@@ -215,6 +225,73 @@ final class BoundPod implements AutoCloseable {
                         "the container of " + name() + " did not die of SIGKILL"
                                 + exit.map(code -> ", but exited with code " + code)
                                         .orElse(""));
+    }
+
+    /** How the main container with this id has ended; empty if it runs, or has been restarted more than once since. */
+    private Optional<ContainerStateTerminated> ending(String id) {
+        return now().flatMap(now -> PodWatch.status(now, container)).stream()
+                .flatMap(status -> Stream.of(status.getState(), status.getLastState()))
+                .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+                .filter(ended -> String.valueOf(ended.getContainerID()).endsWith(id))
+                .findFirst();
+    }
+
+    /** The shell that can limit the main container. The kubelet starts that container's successor without the limits. */
+    synchronized Shell limitShell() {
+        Limited known = limited;
+        if (known == null) {
+            String id = runningId()
+                    .orElseThrow(() -> new IllegalStateException("the container of " + name() + " does not run"));
+            known = new Limited(id, Tools.forLimits(site, pod, container, id));
+            limited = known;
+        }
+        return known.tools().shell();
+    }
+
+    boolean isLimited() {
+        return limited != null;
+    }
+
+    /** Waits for the end of a limited container, which takes its shells with it some time before Kubernetes reports it. */
+    boolean endsWhileLimited() {
+        Limited known = limited;
+        return known != null && awaitEnd(known.id(), TO_END);
+    }
+
+    boolean ranOutOfMemory() {
+        return Optional.ofNullable(limited)
+                .flatMap(known -> ending(known.id()))
+                .filter(ending -> "OOMKilled".equals(ending.getReason()))
+                .isPresent();
+    }
+
+    synchronized void closeLimits() {
+        Limited old = limited;
+        limited = null;
+        if (old != null) {
+            old.tools().dismiss();
+            old.tools().close();
+        }
+    }
+
+    /** Restarts the main container with the fault-injecting file system over this volume. */
+    synchronized void mountDisk(String volume) {
+        stop().orThrow();
+        try {
+            disk = Tools.forDisk(site, pod, volume);
+        } finally {
+            release();
+        }
+    }
+
+    /** A thread that waits for a stalled disk neither stops nor exits, so a kill must then return before the container has ended. */
+    void diskStalls(boolean stalls) {
+        diskStalls = stalls;
+    }
+
+    /** The shell beside that file system; empty if the pod has none. */
+    Optional<Shell> diskShell() {
+        return Optional.ofNullable(disk).map(Tools::shell);
     }
 
     private synchronized void recordRelease() {
@@ -248,6 +325,14 @@ final class BoundPod implements AutoCloseable {
         }
     }
 
+    /** As {@link #release}, and spares a container that has exited by itself the kubelet's back-off. */
+    synchronized void start() {
+        if (release == null && now().isPresent() && runningId().isEmpty()) {
+            recordRelease();
+        }
+        release();
+    }
+
     private void closeIncarnation() {
         Incarnation old = incarnation;
         incarnation = null;
@@ -258,7 +343,9 @@ final class BoundPod implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        try {
+        Tools mounted = disk;
+        try (mounted) {
+            closeLimits();
             closeIncarnation();
         } finally {
             if (network != null) {

@@ -18,6 +18,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.disk.BreakDisk;
 import dev.faultline.harness.internal.ShellQuoting;
 import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.net.Network;
@@ -68,13 +69,16 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
     private final PodNetwork network;
     private final ClusterEvents events;
+    private final PodDisks disks;
 
     /**
      * Deploys the system or attaches to it, and returns when its pods are ready. If that fails, nothing is left behind.
      *
      * @param tools whether containers of tools may be added to the pods
+     * @param disks whether the pods get disks that can fail
      */
-    static Cluster start(RunNamespace namespace, Subject subject, ManifestGuard guard, boolean tools, Ports ports) {
+    static Cluster start(
+            RunNamespace namespace, Subject subject, ManifestGuard guard, boolean tools, boolean disks, Ports ports) {
         try {
             Watchdog watchdog = namespace.open();
             PodWatch pods = namespace.keep(new PodWatch(namespace));
@@ -82,7 +86,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
                 namespace.deploy(subject.manifests().apply(namespace.name()), guard);
             }
             Site site = new Site(namespace, pods, new Relay(namespace, pods, watchdog.owner()), watchdog);
-            return new KubernetesCluster(site, subject, tools, ports);
+            return new KubernetesCluster(site, subject, tools, disks, ports);
         } catch (RuntimeException e) {
             try (namespace) {
                 throw e instanceof KubernetesClientException refusal
@@ -92,7 +96,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         }
     }
 
-    private KubernetesCluster(Site site, Subject subject, boolean tools, Ports ports) {
+    private KubernetesCluster(Site site, Subject subject, boolean tools, boolean failingDisks, Ports ports) {
         this.site = site;
         this.placement = new Placement(site.pods(), subject);
         List<Pod> pods = placement.awaitReady();
@@ -109,6 +113,10 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         this.events = site.namespace()
                 .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
+        this.disks = new PodDisks(site, subject);
+        if (failingDisks) {
+            disks.mount(nodes);
+        }
         AllAtOnce.each(nodes, node -> node.pod().process());
         if (attached()) {
             data.mark();
@@ -213,7 +221,18 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     @Override
     public Injection inject(Fault fault, Field field) {
         watchdog().requireWatching();
-        return new LivenessRestarts(fault, field, events, () -> withClockMargin(fault, field));
+        List<PodNode> onDisk = fault instanceof BreakDisk
+                ? fault.targets().stream().map(this::of).toList()
+                : List.of();
+        // A pod that has replaced another gets its disk only now, because that restart would have disturbed a rollout.
+        Set<String> restarted =
+                disks.mount(onDisk).stream().map(node -> node.member().node()).collect(Collectors.toSet());
+        onDisk.forEach(node -> node.pod().diskStalls(((BreakDisk) fault).losesWrites()));
+        try {
+            return new LivenessRestarts(fault, field, events, restarted, () -> withClockMargin(fault, field));
+        } finally {
+            onDisk.forEach(node -> node.pod().diskStalls(false));
+        }
     }
 
     @Override
@@ -253,7 +272,12 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public void start(Node node, Guest guest, Terms terms) {
-        of(node.name()).pod().release();
+        of(node.name()).pod().start();
+    }
+
+    @Override
+    public Optional<Shell> disk(Node node) {
+        return of(node.name()).pod().diskShell();
     }
 
     @Override
@@ -352,7 +376,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public Resources resources() {
-        throw unsupported("limit the CPU or memory of a container");
+        return new PodResources(node -> of(node.name()).pod());
     }
 
     @Override

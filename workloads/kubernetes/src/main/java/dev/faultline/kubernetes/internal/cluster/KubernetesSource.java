@@ -135,6 +135,7 @@ public final class KubernetesSource implements ProviderSource {
                 lacking.put("slow", reason);
             }
         }
+        subject.data().obstacle().ifPresent(reason -> lacking.put(ApiFaults.DISK, reason));
         lacking.putAll(found.require().lacking());
         lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
         return lacking;
@@ -168,7 +169,16 @@ public final class KubernetesSource implements ProviderSource {
                     "leftovers of an aborted run: " + String.join(" ", swept),
                     (clock.nanos() - began) / 1_000_000);
         }
+        return provider(tools, false, clock);
+    }
+
+    private Provider provider(boolean tools, boolean disks, Clock clock) {
         return new Provider() {
+            @Override
+            public Provider withFailingDisks() {
+                return provider(tools, true, clock);
+            }
+
             @Override
             public String name() {
                 return NAME;
@@ -194,6 +204,7 @@ public final class KubernetesSource implements ProviderSource {
                         subject,
                         ManifestGuard.of(client, allowed),
                         tools && !areOnlyOfApi(wanted),
+                        disks,
                         ports);
             }
         };

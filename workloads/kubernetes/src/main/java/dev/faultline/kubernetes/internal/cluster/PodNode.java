@@ -40,7 +40,12 @@ final class PodNode implements AutoCloseable {
         this.controller = controller;
         this.bound = new BoundPod(site, pod, controller.container());
         this.log = new ContainerLog(site.client(), controller.container());
-        this.node = new Node(member.node(), bound.address(), new PodShell(() -> bound.shell()), this::entrance, member);
+        this.node = new Node(
+                member.node(),
+                bound.address(),
+                new PodShell(() -> bound.shell(), () -> bound.endsWhileLimited()),
+                this::entrance,
+                member);
         log.record(pod, !site.namespace().attached());
     }
 

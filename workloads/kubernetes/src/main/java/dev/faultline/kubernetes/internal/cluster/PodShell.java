@@ -1,18 +1,31 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.ShellException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A shell that outlives containers: each call goes to the container that is the right one at that moment. */
-record PodShell(Supplier<Shell> current) implements Shell {
+/**
+ * A shell that outlives containers: each call goes to the container that is the right one at that moment.
+ *
+ * @param endedByFault called when a command has lost its shell; whether a fault explains that, so that the command is repeated
+ */
+record PodShell(Supplier<Shell> current, BooleanSupplier endedByFault) implements Shell {
 
     @Override
     public Result exec(Duration timeout, List<String> command) {
-        return current.get().exec(timeout, command);
+        try {
+            return current.get().exec(timeout, command);
+        } catch (ShellException e) {
+            if (!endedByFault.getAsBoolean()) {
+                throw e;
+            }
+            return current.get().exec(timeout, command);
+        }
     }
 
     @Override

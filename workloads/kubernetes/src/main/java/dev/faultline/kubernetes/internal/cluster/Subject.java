@@ -3,6 +3,7 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.DataVolumes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ public record Subject(
         Function<String, List<HasMetadata>> manifests,
         List<Topology.Member> members,
         Map<String, Controller> controllers,
+        DataVolumes data,
         Optional<String> service,
         Optional<List<String>> reset,
         Duration startsWithin,

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class LivenessRestarts implements Injection {
     private final Field field;
     private final PodCluster cluster;
     private final Set<String> paused;
+    private final Set<String> prepared;
     private final long began;
     private final Map<String, Integer> restartsBefore = new TreeMap<>();
     private final NavigableMap<String, Long> failedAfterNanos = new ConcurrentSkipListMap<>();
@@ -41,9 +43,15 @@ public final class LivenessRestarts implements Injection {
     private boolean observed;
     private @Nullable RuntimeException unobserved;
 
-    /** Injects the fault by calling {@code inject}. */
-    public LivenessRestarts(Fault fault, Field field, ClusterEvents events, Supplier<Injection> inject) {
+    /**
+     * Injects the fault by calling {@code inject}.
+     *
+     * @param prepared the nodes that were restarted to prepare them for the fault
+     */
+    public LivenessRestarts(
+            Fault fault, Field field, ClusterEvents events, Set<String> prepared, Supplier<Injection> inject) {
         this.field = field;
+        this.prepared = prepared;
         this.cluster = (PodCluster) field.cluster();
         this.paused = Faults.find(fault)
                 .filter(kind -> kind.processEffect() == ProcessEffect.PAUSED)
@@ -140,7 +148,8 @@ public final class LivenessRestarts implements Injection {
 
     @Override
     public Set<String> alsoRestarted() {
-        return Set.copyOf(failedAfterNanos.keySet());
+        return Stream.concat(prepared.stream(), failedAfterNanos.keySet().stream())
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
  *
  * @param ofPlainPods why it refuses even a pod without privileges, such as the watchdog's
  * @param ofTools why it refuses a container with the capabilities that faults inside pods need
+ * @param ofPrivileged why it refuses a privileged container
  */
-record Admission(Optional<String> ofPlainPods, Optional<String> ofTools) {
+record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optional<String> ofPrivileged) {
     private static final Pattern LEVEL = Pattern.compile("violates PodSecurity \"(\\w+)");
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
@@ -37,7 +38,15 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools) {
                 .endCapabilities()
                 .endSecurityContext()
                 .build();
-        return new Admission(refusal(client, namespace, plain), refusal(client, namespace, tools));
+        Container privileged = new ContainerBuilder(tools)
+                .editSecurityContext()
+                .withPrivileged(true)
+                .endSecurityContext()
+                .build();
+        return new Admission(
+                refusal(client, namespace, plain),
+                refusal(client, namespace, tools),
+                refusal(client, namespace, privileged));
     }
 
     /** The answer for a namespace that does not exist yet. It creates an empty one for a moment. */

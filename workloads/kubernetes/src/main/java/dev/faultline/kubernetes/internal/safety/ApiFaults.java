@@ -23,9 +23,15 @@ public final class ApiFaults {
             "the images to roll out, one for each fault of kind " + UPGRADE + ", in order",
             "NAME:TAG,...");
 
+    public static final String PRESSURE = "pressure";
+    public static final String DISK = "disk";
+
+    /** The kinds that need a privileged container. */
+    static final List<String> PRIVILEGED = List.of(PRESSURE, DISK);
+
     /** The kinds that act inside a pod, through a container of Faultline's tools. */
     public static final List<String> OTHERS =
-            List.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill");
+            List.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill", PRESSURE, DISK);
 
     private ApiFaults() {}
 }

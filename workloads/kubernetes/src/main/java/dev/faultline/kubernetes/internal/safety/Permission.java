@@ -31,7 +31,8 @@ record Permission(String group, List<String> resources, List<String> verbs, List
             of("batch", "jobs", "create"),
             of("", "pods/eviction", "create").only(ApiFaults.EVICT, ApiFaults.DRAIN),
             of("apps", WORKLOADS, "patch").only(ApiFaults.RESTART, ApiFaults.UPGRADE, ApiFaults.SCALE),
-            of("", "pods", "patch").only(ApiFaults.SCALE, "kill", "restart", "partition+kill"),
+            of("", "pods", "patch")
+                    .only(ApiFaults.SCALE, "kill", "restart", "partition+kill", ApiFaults.PRESSURE, ApiFaults.DISK),
             of("", "pods/ephemeralcontainers", "get patch").only(ApiFaults.OTHERS.toArray(String[]::new)));
 
     private static final List<Permission> TO_DEPLOY = List.of(

@@ -171,6 +171,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
                             ApiFaults.OTHERS,
                             "it needs a container with NET_ADMIN and SYS_PTRACE, which the namespace forbids (" + why
                                     + "); use a namespace with the level privileged"));
+            admission.ofPrivileged().ifPresent(why -> refuse(ApiFaults.PRIVILEGED, "it needs a privileged container, which the namespace forbids (" + why + ")"));
         }
 
         private void refuse(List<String> faults, String reason) {

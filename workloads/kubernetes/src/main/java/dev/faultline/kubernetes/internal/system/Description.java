@@ -159,6 +159,7 @@ public record Description(ForeignServices settings, Subject subject) {
                         manifests,
                         settings.members(),
                         controllers,
+                        DataMounts.of(sets, settings::data),
                         service.map(Setting::text),
                         section.get(RESET).map(Description::command),
                         settings.startsWithin().orElse(TO_START),

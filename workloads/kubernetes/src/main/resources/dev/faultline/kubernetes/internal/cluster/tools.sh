@@ -3,7 +3,9 @@
 #   relay PORT KEY                      in a pod of its own, without privileges
 #   network PORT KEY SILENCE PORTS      in a pod of the system, whose TCP ports are PORTS; it also runs Toxiproxy
 #   process PORT KEY SILENCE CONTAINER  among the processes of the container with that id
-# The last two remove their faults and exit on SIGTERM, or after SILENCE seconds without a heartbeat.
+#   limits PORT KEY SILENCE CONTAINER   the same with privileges; /run/faultline/cpu and memory lead to that container's cgroup
+#   disk PORT KEY SILENCE STORE MOUNT   with privileges; it mounts the fault-injecting file system
+# All but the relay remove their faults on SIGTERM, or after SILENCE seconds without a heartbeat.
 role=$1 port=$2 key=$3 silence=$4
 home=/tmp/faultline
 
@@ -55,6 +57,29 @@ resume_processes() {
     echo "resumed the processes and reset their clocks"
 }
 
+# Usage: link_cgroup CONTROLLER CONTAINER. With cgroup v1, a container sees only its own cgroup until it mounts the hierarchy.
+link_cgroup() {
+    local groups root=/sys/fs/cgroup controllers path
+    groups=/proc/$(faultline-guest processes | head -n 1 | cut -d ' ' -f 1)/cgroup
+    IFS=: read -r _ controllers path < <(grep -E "^[0-9]+:([^:]*,)?$1[,:]" "$groups" || grep ^0:: "$groups")
+    if [ -n "$controllers" ]; then
+        root=$(mktemp -d)
+        mount -t cgroup -o "$controllers" cgroup "$root" || exit
+    fi
+    if [[ $path != *"$2"* || $path == */..* || ! -d $root$path ]]; then
+        echo "cannot find the $1 cgroup of the container"
+        exit 1
+    fi
+    ln -s "$root$path" "/run/faultline/$1"
+}
+
+# The mount has propagated to the node, where it would keep the kubelet from removing the pod. The system may use it until it exits.
+remove_disk() {
+    faultline-disk clear
+    umount --lazy "$disk"
+    while [ -S /run/faultline/disk.sock ]; do sleep 0.1; done
+}
+
 case $role in
 relay)
     trap exit TERM
@@ -79,5 +104,29 @@ process)
     trap exit TERM USR1
     serve
     await_silence
+    ;;
+limits)
+    echo "$5" > /run/faultline/guest
+    link_cgroup cpu "$5"
+    link_cgroup memory "$5"
+    for file in /run/faultline/{cpu/cpu.{max,cfs_quota_us},memory/memory.{max,limit_in_bytes}}; do
+        [ ! -e "$file" ] || echo "echo '$(cat "$file")' > $file"
+    done > /run/faultline/unlimit
+    # This script is part of a command line, so a pkill for the reader's full name must not find that name here.
+    trap 'sh /run/faultline/unlimit; pkill -KILL -f ^/opt/faultline/faultline-greedy' EXIT
+    trap exit TERM USR1
+    serve
+    await_silence
+    ;;
+disk)
+    disk=$6
+    faultline-disk mount "$5" "$disk" || exit
+    trap remove_disk EXIT
+    trap exit TERM
+    serve
+    await_silence
+    faultline-disk clear
+    sleep infinity &
+    wait $!
     ;;
 esac

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.internal.pods.DataVolumes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,6 +94,29 @@ class DescriptionTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read(elsewhere, CLIENT))
                 .withMessageEndingWith("remove metadata.namespace from Deployment agent");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {name: all, mountPath: /var}, {name: data, mountPath: /var/db} |                                                       | true
+        {name: data, mountPath: /var}                                  | {name: data, emptyDir: {}}                            | true
+        {name: data, mountPath: /var}, {name: w, mountPath: /var/db/w} |                                                       | false
+        {name: data, mountPath: /var/d}                                |                                                       | false
+        {name: data, mountPath: /var/db, subPath: db}                  |                                                       | false
+        {name: data, mountPath: /var/db}                               | {name: data, hostPath: {path: /srv}}                  | false
+        {name: data, mountPath: /var/db}                               | {name: data, persistentVolumeClaim: {claimName: all}} | false
+        """)
+    void diskFaultsNeedAVolumeOfOnePodAlone(String mounts, String volume, boolean possible) throws IOException {
+        String manifest = workload("StatefulSet", "db", 2, 2379, "")
+                .replace(
+                        "containers: [{",
+                        "volumes: [" + (volume == null ? "" : volume) + "], containers: [{volumeMounts: [" + mounts
+                                + "], ");
+
+        DataVolumes data = read(manifest, CLIENT + "data: /var/db").subject().data();
+
+        assertThat(data.byController()).isEqualTo(possible ? Map.of("db", "data") : Map.of());
+        assertThat(data.obstacle().isEmpty()).isEqualTo(possible);
     }
 
     @Test
