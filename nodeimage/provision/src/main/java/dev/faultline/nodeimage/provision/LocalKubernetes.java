@@ -29,6 +29,12 @@ public final class LocalKubernetes {
     public static final String TOOLS_IMAGE = "faultline.test/tools:1";
 
     private static final String SIZE_LABEL = "faultline.dev/nodes";
+    private static final String FAILED = "faultline.dev/failed:NoSchedule";
+    private static final String SPARED = "faultline.dev/control-plane:PreferNoSchedule";
+    private static final String ISOLATE =
+            "iptables -w -t mangle -I PREROUTING -i eth0 -j DROP && iptables -w -t mangle -I POSTROUTING -o eth0 -j DROP";
+    private static final String RECONNECT =
+            "iptables -w -t mangle -S | sed -n 's/^-A \\(P.* eth0 -j DROP\\)$/-t mangle -D \\1/p' | xargs -r -L1 iptables -w";
     private static final int NODES_MAX = 9;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
@@ -139,6 +145,57 @@ public final class LocalKubernetes {
         return locked(Progress.silent(), this::removeParts);
     }
 
+    /** The number of nodes, including stopped ones. */
+    public int size() {
+        return nodes().size();
+    }
+
+    /** The node that runs the control plane, and so must not fail. */
+    public String controlPlane() {
+        return name + "-1";
+    }
+
+    /** Whether the cluster's certificate authority is this one, which is encoded as in a kubeconfig. */
+    public boolean hasAuthority(String data) {
+        return machine.read(kubeconfig()).orElse("").contains("certificate-authority-data: " + data + "\n");
+    }
+
+    /**
+     * Kills all processes of a node, or drops all its packets, until {@link #repair} or {@link #start}. A taint keeps new pods
+     * away, because Kubernetes needs most of a minute to notice the failure.
+     */
+    public void fail(String node, boolean kill) {
+        taint(node, FAILED);
+        docker("failing " + node, kill ? List.of("kill", node) : List.of("exec", node, "sh", "-c", ISOLATE));
+    }
+
+    private void taint(String node, String taint) {
+        docker(
+                "tainting " + node,
+                List.of("exec", controlPlane(), "kubectl", "taint", "--overwrite", "node", node, taint));
+    }
+
+    /** Starts and reconnects every failed node, and waits until all nodes are ready. */
+    public void repair() {
+        locked(Progress.silent(), () -> resume(nodes()));
+    }
+
+    /** Whether this address accepts or refuses a TCP connection from the first node within a second. */
+    public boolean answers(String address) {
+        String probe = "timeout 1 bash -c '< /dev/tcp/$0/1 && echo refused' \"$0\" 2>&1 || true";
+        return docker("probing " + address, List.of("exec", controlPlane(), "sh", "-c", probe, address))
+                .contains("refused");
+    }
+
+    /** Whether the node runs this container, whose ID is written as in a pod's status. */
+    public boolean runs(String node, String container) {
+        String id = container.replace("containerd://", "");
+        return nodes().stream().anyMatch(any -> any.name().equals(node) && any.started())
+                && docker("listing containers", List.of("exec", node, "ctr", "-n", "k8s.io", "tasks", "ls"))
+                        .lines()
+                        .anyMatch(line -> line.startsWith(id) && line.contains("RUNNING"));
+    }
+
     private boolean removeParts() {
         boolean found = removeAll("container", List.of("--all"), List.of("--force", "--volumes"));
         found |= removeAll("network", List.of(), List.of());
@@ -174,7 +231,12 @@ public final class LocalKubernetes {
                         machine.exists(Path.of("/dev/fuse")) ? List.of("--device=/dev/fuse") : List.of(),
                         List.of(image, name, net, String.valueOf(number)));
             }
-            return awaitReady(nodes());
+            String detail = awaitReady(nodes());
+            if (size > 2) {
+                // Such a cluster can have node failures, which cannot hit a pod beside the control plane.
+                taint(controlPlane(), SPARED);
+            }
+            return detail;
         } catch (ProvisioningException e) {
             try {
                 removeParts();
@@ -216,7 +278,25 @@ public final class LocalKubernetes {
                 docker("starting " + node.name(), List.of(node.started() ? "unpause" : "start", node.name()));
             }
         }
-        return awaitReady(nodes);
+        String detail = awaitReady(nodes);
+        docker(
+                        "listing the nodes' taints",
+                        List.of(
+                                "exec",
+                                controlPlane(),
+                                "kubectl",
+                                "get",
+                                "nodes",
+                                "--no-headers",
+                                "--output=custom-columns=:.metadata.name,:.spec.taints[*].key"))
+                .lines()
+                .filter(line -> line.contains(FAILED.split(":", -1)[0]))
+                .map(line -> line.split(" ", -1)[0])
+                .forEach(node -> {
+                    docker("reconnecting " + node, List.of("exec", node, "sh", "-c", RECONNECT));
+                    taint(node, FAILED + "-");
+                });
+        return detail;
     }
 
     private String awaitReady(List<Node> nodes) {

@@ -9,11 +9,13 @@ import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.DryRun;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Preflight;
+import dev.faultline.nodeimage.provision.LocalKubernetes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
@@ -164,6 +166,7 @@ public final class KubernetesSource implements ProviderSource {
         long began = clock.nanos();
         List<String> swept = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client, clock);
         if (!swept.isEmpty()) {
+            LocalCluster.of(client).ifPresent(LocalKubernetes::repair); // The dead run may have left a node failed.
             steps.step(
                     "swept",
                     "leftovers of an aborted run: " + String.join(" ", swept),

@@ -3,6 +3,7 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
+import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -79,6 +80,7 @@ final class Relay {
                 .withOwnerReferences(owner)
                 .endMetadata()
                 .withNewSpec()
+                .withNodeName(LocalCluster.safeNode(namespace.client()))
                 .withContainers(container)
                 .withRestartPolicy("Never")
                 .withAutomountServiceAccountToken(false)

@@ -12,7 +12,10 @@ public final class ApiFaults {
     public static final String UPGRADE = "rollout-upgrade";
     public static final String DRAIN = "node-drain";
 
-    public static final List<String> ALL = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE, DRAIN);
+    /** It also needs Docker, because it stops a node of the local cluster. */
+    public static final String NODE_FAILURE = "node-failure";
+
+    public static final List<String> ALL = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE, DRAIN, NODE_FAILURE);
 
     /** Those that change no node, and so cannot disturb the cluster's other users. */
     public static final List<String> IN_NAMESPACE = List.of(DELETE, EVICT, SCALE, RESTART, UPGRADE);
@@ -30,8 +33,18 @@ public final class ApiFaults {
     static final List<String> PRIVILEGED = List.of(PRESSURE, DISK);
 
     /** The kinds that act inside a pod, through a container of Faultline's tools. */
-    public static final List<String> OTHERS =
-            List.of("partition", "slow", "loss", "connection", "kill", "pause", "restart", "clock", "partition+kill", PRESSURE, DISK);
+    public static final List<String> OTHERS = List.of(
+            "partition",
+            "slow",
+            "loss",
+            "connection",
+            "kill",
+            "pause",
+            "restart",
+            "clock",
+            "partition+kill",
+            PRESSURE,
+            DISK);
 
     private ApiFaults() {}
 }

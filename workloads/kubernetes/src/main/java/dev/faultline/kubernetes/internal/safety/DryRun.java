@@ -10,17 +10,23 @@ import java.util.Map;
 /** Lists what a run would do to a cluster. */
 public final class DryRun {
     private static final String HOLDS = "change a pod's image name to hold it down, and give it the same image back";
-    private static final Map<String, String> CHANGES = Map.ofEntries(Map.entry(ApiFaults.DELETE, "delete pods"),
-Map.entry(ApiFaults.EVICT, "evict pods"),
-Map.entry(ApiFaults.SCALE, "change a replica count by one, and change it back"),
-Map.entry(ApiFaults.RESTART, "set the annotation restartedAt in a pod template, which stays"),
-Map.entry(ApiFaults.UPGRADE, "change the image in a pod template"),
-Map.entry(ApiFaults.DRAIN, "cordon a node, evict the system's pods from it, and uncordon it"),
-Map.entry("kill", HOLDS),
-Map.entry("restart", HOLDS),
-Map.entry("partition+kill", HOLDS),
-Map.entry(ApiFaults.PRESSURE, "add a privileged ephemeral container that lowers the limits of a container's cgroup, and restores them"),
-Map.entry(ApiFaults.DISK, "add a privileged ephemeral container that mounts a file system over each data volume, and restart the pods' containers"));
+    private static final Map<String, String> CHANGES = Map.ofEntries(
+            Map.entry(ApiFaults.DELETE, "delete pods"),
+            Map.entry(ApiFaults.EVICT, "evict pods"),
+            Map.entry(ApiFaults.SCALE, "change a replica count by one, and change it back"),
+            Map.entry(ApiFaults.RESTART, "set the annotation restartedAt in a pod template, which stays"),
+            Map.entry(ApiFaults.UPGRADE, "change the image in a pod template"),
+            Map.entry(ApiFaults.DRAIN, "cordon a node, evict the system's pods from it, and uncordon it"),
+            Map.entry(ApiFaults.NODE_FAILURE, "stop or isolate a node of the local cluster, and force-delete its pod"),
+            Map.entry("kill", HOLDS),
+            Map.entry("restart", HOLDS),
+            Map.entry("partition+kill", HOLDS),
+            Map.entry(
+                    ApiFaults.PRESSURE,
+                    "add a privileged ephemeral container that lowers the limits of a container's cgroup, and restores them"),
+            Map.entry(
+                    ApiFaults.DISK,
+                    "add a privileged ephemeral container that mounts a file system over each data volume, and restart the pods' containers"));
 
     private DryRun() {}
 

@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -126,6 +127,8 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
         Examination(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
             lacking = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
             allowsTools = workloads.stream().noneMatch(Restrictions::reachesNode);
+            LocalCluster.obstacleToFailures(client, Restrictions.pods(workloads))
+                    .ifPresent(reason -> lacking.putIfAbsent(ApiFaults.NODE_FAILURE, reason));
             List<Permission> needed = Permission.needed(!namespace.isEmpty());
             List<List<String>> denied = ask(client, needed, namespace);
             String where = namespace.isEmpty() ? " in all namespaces" : " in " + namespace;
@@ -171,7 +174,11 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
                             ApiFaults.OTHERS,
                             "it needs a container with NET_ADMIN and SYS_PTRACE, which the namespace forbids (" + why
                                     + "); use a namespace with the level privileged"));
-            admission.ofPrivileged().ifPresent(why -> refuse(ApiFaults.PRIVILEGED, "it needs a privileged container, which the namespace forbids (" + why + ")"));
+            admission
+                    .ofPrivileged()
+                    .ifPresent(why -> refuse(
+                            ApiFaults.PRIVILEGED,
+                            "it needs a privileged container, which the namespace forbids (" + why + ")"));
         }
 
         private void refuse(List<String> faults, String reason) {

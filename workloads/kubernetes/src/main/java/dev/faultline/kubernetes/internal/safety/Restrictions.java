@@ -37,7 +37,9 @@ final class Restrictions {
             found.refuse(
                     List.of("upgrade", ApiFaults.UPGRADE),
                     "a new version could change the data of a running workload for good" + DEPLOY);
-            found.refuse(List.of(ApiFaults.DRAIN), "Faultline changes no node when it attaches" + DEPLOY);
+            found.refuse(
+                    List.of(ApiFaults.DRAIN, ApiFaults.NODE_FAILURE),
+                    "Faultline changes no node when it attaches" + DEPLOY);
         }
         objects.forEach(object -> pod(object).ifPresent(pod -> found.examine(object, pod, attached)));
         return found.reasons;
@@ -48,6 +50,20 @@ final class Restrictions {
         return pod(object)
                 .filter(pod -> Boolean.TRUE.equals(pod.getHostNetwork()) || Boolean.TRUE.equals(pod.getHostPID()))
                 .isPresent();
+    }
+
+    /** How many pods the workloads have; at least one. */
+    static int pods(List<? extends HasMetadata> objects) {
+        return Math.max(
+                1,
+                objects.stream()
+                        .filter(object -> pod(object).isPresent())
+                        .map(object -> Optional.ofNullable(
+                                object instanceof StatefulSet set
+                                        ? set.getSpec().getReplicas()
+                                        : ((Deployment) object).getSpec().getReplicas()))
+                        .mapToInt(replicas -> replicas.orElse(1))
+                        .sum());
     }
 
     private void examine(HasMetadata workload, PodSpec pod, boolean attached) {

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -102,7 +103,7 @@ public final class Watchdog implements AutoCloseable {
     private void launch(String image, Clock clock) {
         heart.scheduleWithFixedDelay(this::beat, 0, BEAT.toMillis(), TimeUnit.MILLISECONDS);
         create(objects.account());
-        create(List.of(objects.job(image, ledger.path())));
+        create(List.of(objects.job(LocalCluster.safeNode(client), image, ledger.path())));
         if (!Await.until(clock, TO_START, PACE, this::isWatching)) {
             throw new ProviderException(
                     "the watchdog did not start in the namespace " + ledger.namespace() + " within "

@@ -27,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The objects that make up a watchdog. Its service account may patch only the ledger and the objects that a fault has changed. */
 record WatchdogObjects(ConfigMap ledger) {
@@ -70,13 +71,14 @@ record WatchdogObjects(ConfigMap ledger) {
     }
 
     /** A Job, so that the watchdog comes back after an eviction. */
-    Job job(String image, String ledgerPath) {
+    Job job(@Nullable String node, String image, String ledgerPath) {
         return new JobBuilder()
                 .withMetadata(owned(name()))
                 .withNewSpec()
                 .withBackoffLimit(1000)
                 .withNewTemplate()
                 .withNewSpec()
+                .withNodeName(node)
                 .withServiceAccountName(name())
                 .withRestartPolicy("OnFailure")
                 .withTerminationGracePeriodSeconds(1L)

@@ -82,9 +82,9 @@ class GuardsTest {
     void attachingRefusesWhatCouldLoseData() {
         assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), false)).isEmpty();
         assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), true))
-                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "pod-scale");
+                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "node-failure", "pod-scale");
         assertThat(Restrictions.of(workload("Deployment", "", "", ""), true))
-                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain");
+                .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "node-failure");
     }
 
     @Test
