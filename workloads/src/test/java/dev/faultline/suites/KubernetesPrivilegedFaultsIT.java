@@ -94,6 +94,14 @@ class KubernetesPrivilegedFaultsIT {
                 .until(quota, unlimited::equals);
     }
 
+    @Test
+    void damage_to_files_is_refused_by_name() throws Exception {
+        assertThat(KUBERNETES
+                        .run(directory, 254, "run --faults=disk:flip" + etcdWithData())
+                        .output())
+                .contains("disk:flip", "damaged data");
+    }
+
     private String schedule(String faults) throws IOException {
         return " --schedule="
                 + Files.writeString(

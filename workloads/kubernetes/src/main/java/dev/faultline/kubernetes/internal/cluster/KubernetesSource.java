@@ -39,7 +39,14 @@ public final class KubernetesSource implements ProviderSource {
     /** Those of them whose proofs compare the times of several pods. */
     static final Set<String> ON_NETWORK = Set.of("partition", "slow", "loss", "connection", "partition+kill");
 
+    private static final String DAMAGES =
+            "the kubelet would keep restarting a container that rejects its damaged data; use another shape";
+
     private static final Map<String, String> NEVER = Map.of(
+            "disk/flip",
+            DAMAGES,
+            "disk/truncate",
+            DAMAGES,
             "restart/slow-start",
             "it limits a container's CPU, which Faultline cannot do on Kubernetes; use another shape");
 

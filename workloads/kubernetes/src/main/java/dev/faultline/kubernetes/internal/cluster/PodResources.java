@@ -23,7 +23,7 @@ record PodResources(Function<Node, BoundPod> pods) implements Resources {
     private static final String MEMORY = """
         cd /run/faultline/memory || exit
         if [ -e memory.max ]; then file=memory.max; else file=memory.limit_in_bytes; fi
-        echo %d > $file""";
+        echo %d > $file || { echo "the kernel cannot reclaim enough memory; raise spareMegabytes" >&2; exit 1; }""";
     private static final String READER =
             "echo $$ > /run/faultline/memory/cgroup.procs && exec /opt/faultline/faultline-greedy-reader ";
 

@@ -111,7 +111,7 @@ public record PodScale() implements ApiKind {
             int pods = workload.pods().size();
             found(
                     pods == changed,
-                    workload.controller() + " had " + pods + " pods instead of " + original
+                    workload.controller() + " had " + pods + (pods == 1 ? " pod" : " pods") + " instead of " + original
                             + (pods == changed ? "" : ", NOT " + changed));
             measured("podsBefore", original);
             measured("podsDuring", pods);
