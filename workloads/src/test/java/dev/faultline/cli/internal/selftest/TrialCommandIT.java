@@ -36,11 +36,11 @@ class TrialCommandIT {
             "tombstone-dropped-early", 4,
             "left-member-resurrected", 3,
             "decision-not-durable", 2,
-            "read-locks-not-held", 2,
+            "participant-aborts-alone", 2,
+            "locks-lost-with-leader", 2,
+            "read-locks-not-held", 3,
             "move-ignores-prepared", 2,
-            "compensation-lost", 2,
-            "compensation-applied-twice", 2,
-            "compensation-overtakes-action", 3);
+            "compensation-overtakes-action", 2);
 
     /** It always gets the whole search, which the report must name. */
     private static final String SEARCHED = "ack-before-quorum";
