@@ -256,7 +256,9 @@ class KubernetesSafetyIT {
                 + Duration.ofNanos(System.nanoTime() - killed).toSeconds() + " s after the kill");
         assertThat(etcd.ofPods("status.containerStatuses[0].restartCount")).isEqualTo("0 0 1");
         assertThat(objectsOfFaultline()).contains("configmap/faultline-watchdog");
-        assertValid(attach(tester, "--faults=partition --targets=one --fault-hold=4s --time-limit=12"), "partition");
+        Path schedule = schedule("""
+                {"atMillis": 2000, "holdMillis": 3000, "kind": "pause", "targets": ["n1"]}""");
+        assertValid(attach(tester, "--time-limit=20 --schedule=" + schedule), "pause");
         awaitNothingLeft();
     }
 
