@@ -42,7 +42,7 @@ class KubernetesServicesIT {
         ---
         apiVersion: v1
         kind: Service
-        metadata: {name: any}
+        metadata: {name: all-pods}
         spec: {publishNotReadyAddresses: true, selector: {app: etcd}, ports: [{port: 2379}]}
         """;
 
@@ -138,7 +138,7 @@ class KubernetesServicesIT {
                         - name: user
                           image: faultline/etcd
                           imagePullPolicy: Never
-                          command: [bash, -c, "while sleep 1; do timeout 1 bash -c ': </dev/tcp/any/2379'; done"]
+                          command: [bash, -c, "while sleep 1; do timeout 1 bash -c ': </dev/tcp/all-pods/2379'; done"]
                   volumeClaimTemplates:\
                 """;
         Chaos test = attach(manifests().replace("  volumeClaimTemplates:", user) + SHARED_SERVICE);
@@ -148,7 +148,7 @@ class KubernetesServicesIT {
                 test.faults("partition:nodes").timeLimit(Duration.ofSeconds(16)).run();
 
         assertThat(run).isUnknown();
-        assertThat(proof(run, "partition").summary()).contains("may have passed the rules", "to the Service any");
+        assertThat(proof(run, "partition").summary()).contains("may have passed the rules", "to the Service all-pods");
     }
 
     @Test
@@ -163,7 +163,9 @@ class KubernetesServicesIT {
         assertThat(proof(run, "partition").proved()).isTrue();
         assertThat(proof(run, "partition").summary()).contains("the rules also hold through Services");
         assertThat(proof(run, "slow").proved()).isFalse();
-        assertThat(proof(run, "slow").summary()).contains("packets to the Service peer-etcd-");
+        assertThat(proof(run, "slow").measurements().get("bypasses"))
+                .asString()
+                .contains("packets to the Service peer-etcd-");
         assertThat(proof(run, "loss").proved()).isFalse();
         assertThat(proof(run, "loss").summary()).contains("replies through a Service pass the rules");
     }
