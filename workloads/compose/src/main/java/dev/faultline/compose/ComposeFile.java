@@ -17,8 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +48,11 @@ record ComposeFile(
      * @throws IllegalArgumentException in one line that names file, line, setting and what is allowed
      */
     static ComposeFile read(Sources sources, Map<String, String> environment) {
+        return read(sources, environment, Optional.empty());
+    }
+
+    /** @param toDo gets the missing paths and unsupported settings, which are then no error */
+    static ComposeFile read(Sources sources, Map<String, String> environment, Optional<Consumer<String>> toDo) {
         Path folder = sources.folder();
         Set<String> referenced = ConcurrentHashMap.newKeySet();
         Map<String, String> known = known(sources, environment, referenced);
@@ -54,7 +61,7 @@ record ComposeFile(
         Variables variables = new Variables(known);
         Reading reading = new Reading(project -> variables.with(project::variable));
         try {
-            Project project = new Project(name, folder, known, referenced::add);
+            Project project = new Project(name, folder, known, referenced::add, toDo);
             Setting top = sources.read(project, reading);
             requireServices(top);
             top.allow(TOP);

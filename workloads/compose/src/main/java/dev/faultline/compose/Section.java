@@ -10,9 +10,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Generates the {@code x-faultline} section for a Compose file that has none yet. */
 public final class Section {
@@ -39,13 +43,18 @@ public final class Section {
      */
     public static String addTo(Path path, String name, Map<String, String> environment) {
         Sources sources = Sources.of(path, name, environment);
-        ComposeFile file = ComposeFile.read(sources, environment);
+        Set<String> problems = new LinkedHashSet<>();
+        ComposeFile file = ComposeFile.read(sources, environment, Optional.of(problems::add));
         file.top().get(ComposeFile.SECTION).ifPresent(section -> {
             throw section.wrong("already exists");
         });
         String before = WrittenText.of(path, name);
         Setting written = sources.read(file.project(), new Reading(any -> text -> text));
-        String added = ComposeFile.SECTION + ":\n" + Draft.of(file.services().values(), file.top(), written, before);
+        String toDo = problems.stream()
+                .map(problem -> "  # To do: " + problem.replace(file.project().path(".") + "/", "./") + "\n")
+                .collect(Collectors.joining());
+        String added =
+                ComposeFile.SECTION + ":\n" + toDo + Draft.of(file.services().values(), file.top(), written, before);
         String lineBreak = before.contains("\r\n") ? "\r\n" : "\n";
         String gap = before.endsWith("\n") ? lineBreak : lineBreak + lineBreak;
         String margin = SERVICES.matcher(before)

@@ -50,7 +50,7 @@ class InitCasesTest {
                 "only-console-published | nodes: [rabbit1, rabbit2, rabbit3] port: 5672 peer-ports: 25672 quorum: majority"
                         + PROGRAM,
                 "port-for-each-node | nodes: [m1, m2, m3] port: {m1: 27011, m2: 27012, m3: 27013} quorum: majority"
-                        + " leader: isMaster at 27011 27012 27013"
+                        + " leader: isMaster at 27011 27012 27013 once: SCRIPT"
                         + " client: mongodb://{host}:{port}",
                 "redis-cluster-by-conf | nodes: [node] port: 6379 quorum: majority" + PROGRAM,
                 "patroni-password | nodes: [patroni1, patroni2, patroni3] port: 5432 quorum: majority" + PATRONI + JDBC
@@ -66,8 +66,8 @@ class InitCasesTest {
                 "sharded-mongodb | entry: router groups:"
                         + " router: nodes: [router1, router2] port: 27017 quorum: 1 calls: [config, east, west]"
                         + " config: nodes: [config1, config2] port: 27019 quorum: majority"
-                        + " east: nodes: [east-a, east-b] port: 27018 quorum: majority"
-                        + " west: nodes: [west-a, west-b] port: 27020 quorum: majority client: mongodb://{host}:{port}",
+                        + " east: nodes: [east-a, east-b] port: 27018 quorum: majority leader: isMaster at 27018"
+                        + " west: nodes: [west-a, west-b] port: 27020 quorum: majority leader: isMaster at 27020 client: mongodb://{host}:{port}",
                 "patroni-haproxy | entry: haproxy groups: haproxy: nodes: [haproxy] port: 5000 calls: [pg]"
                         + " pg: nodes: [pg1, pg2] port: 5432 quorum: 1 calls: [etcd]" + PATRONI
                         + " etcd: nodes: [etcd] port: 2379 peer-ports: 2380" + JDBC
@@ -81,7 +81,8 @@ class InitCasesTest {
 
         String section = Section.addTo(file, name, Map.of());
 
-        assertThat(section.lines()
+        assertThat(section.replaceAll("(?<=once: )\\|(?:\n {4}.*)+", "SCRIPT")
+                        .lines()
                         .map(line ->
                                 line.replaceFirst("(?<=\\S)  # Guess: .*", "").strip())
                         .map(line ->
@@ -98,7 +99,9 @@ class InitCasesTest {
     void a_tool_that_cannot_run_can_be_left_out() throws IOException {
         Path file = copy("tool-with-pid-host.yaml");
 
-        assertThatThrownBy(() -> Section.addTo(file, "compose.yaml", Map.of()))
+        assertThat(Section.addTo(file, "compose.yaml", Map.of()))
+                .containsPattern("# To do: .*auditbeat.pid.*leave it out");
+        assertThatThrownBy(() -> ComposeSystem.read(file, "compose.yaml", Map.of()))
                 .hasMessageContaining("if auditbeat is a tool that the test does not need, leave it out");
     }
 

@@ -48,6 +48,7 @@ class InitProbeTest {
         A.java | @RequestMapping("/api") class A { @GetMapping("/items") List f() { return; } } | /api/items
         A.java | class A { @GetMapping("/items") List f(@RequestParam int a) { return; } } | {path}
         A.cs | [Route("api/[controller]")] class CarsController { [HttpGet] List F() { return; } } | /api/cars
+        urls.py | path('admin/', admin.site.urls) | /admin/login/
         pom.xml | spring-boot-starter-actuator | /actuator/health
         """)
     void the_path_is_a_route_of_the_program(String file, String code, String path) throws IOException {

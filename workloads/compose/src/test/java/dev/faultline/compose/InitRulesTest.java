@@ -40,7 +40,7 @@ class InitRulesTest {
         MongoDB's login | m1: {image: mongo}, m2: {image: mongo, environment: [MONGO_INITDB_ROOT_USERNAME=me, MONGO_INITDB_ROOT_PASSWORD=pw]} \
           | user: me password: {service: m2, variable: MONGO_INITDB_ROOT_PASSWORD}
         an unknown login | m: {image: mongo, command: --replSet rs --keyFile /k} | # Fill in the settings user and password
-        a replica set that nothing initiates | m: {image: mongo, command: --replSet rs} | # To do: add the setting once
+        a replica set that nothing initiates | m: {image: mongo, command: --replSet rs} | printjson(rs.initiate({_id: "rs", members
         a password without a value | es: {image: elasticsearch, environment: ['ELASTIC_PASSWORD=${PW}', xpack.security.http.ssl.enabled=true]} \
           | client: https://{host}:{port}/_cluster/health END
         Patroni's own port | pg: {image: patroni, environment: ['PATRONI_RESTAPI_LISTEN=0.0.0.0:8001']} | {host}:8001/leader
@@ -78,7 +78,7 @@ class InitRulesTest {
         a superuser's password | pg: {image: patroni, environment: [REPL_PASS=a, SU_PASS=b]} | user=postgres&password=b
         an unknown database | api: {image: a/api, expose: [80]}, graphdb: {image: a/graph} | calls: [graphdb]
         a configuration in a variable | pg: {image: patroni, environment: {CONFIG: "superuser:\\n password: pw"}} | &password=pw END
-        a script that nothing runs | m: {image: mongo, command: --replSet rs, volumes: ['./setup.js:/setup.js']} | # To do: add the setting once
+        a script that nothing runs | m: {image: mongo, command: --replSet rs, volumes: ['./setup.js:/setup.js']} | no container connects these servers
         a script that mentions a server | m: {image: mongo}, prepare: {image: mongo, command: mongosh /mongos.js, depends_on: [m]} \
           | once: {service: prepare}
         an image that another service builds | a1: {build: db, image: own}, a2: {image: own} \
@@ -94,9 +94,9 @@ class InitRulesTest {
           | calls: [registry]
         a balancer's own login | p: {image: proxysql, volumes: ['./p.cnf:/p.cnf']}, db: {image: mysql, environment: [MYSQL_ROOT_PASSWORD=no]} \
           | user=me&allowPublicKeyRetrieval=true password: {file: 'p.cnf'
-        a shard without a router | m: {image: mongo, command: --shardsvr --replSet a} | client: mongodb://{host}:{port} # To do
+        a shard without a router | m: {image: mongo, command: --shardsvr --replSet a} | client: mongodb://{host}:{port} END
         ArangoDB's roles | a: {image: arangodb, command: --agency.activate true}, c: {image: arangodb} | nodes: [c] port: 8529 calls: [a]
-        a Redis Cluster that nothing creates | r: {image: redis, command: --cluster-enabled yes} | with a command that creates the cluster
+        a Redis Cluster that nothing creates | r: {image: redis, command: --cluster-enabled yes} | $$cli --cluster create $$all
         MySQL's own image | m: {image: mysql/mysql-server} | port: 3306 # To do: set MYSQL_ROOT_HOST
         two sites | east1: {image: mariadb}, east2: {image: mariadb, depends_on: [east1]}, \
           west1: {image: mariadb}, west2: {image: mariadb, depends_on: [west1]} | east: nodes: [east1, east2]
@@ -128,9 +128,9 @@ class InitRulesTest {
           | entry: mongoService
         an image that ignores a variable | z: {image: wurstmeister/zookeeper, environment: [ZOO_PORT=2182]} | port: 2181
         servers that nothing connects | master: {image: mariadb}, slave: {image: mariadb, depends_on: [master]} \
-          | # To do: nothing in the files makes the servers of mariadb replicate.
-        brokers that nothing connects | q1: {image: rabbitmq}, q2: {image: rabbitmq} | # To do: nothing in the files
-        servers that connect themselves | a: {image: redis}, b: {image: redis, command: --replicaof a 6379} | # Guess: once is not needed
+          | # To do: add the setting once, with a command that connects the servers of mariadb.
+        brokers that nothing connects | q1: {image: rabbitmq}, q2: {image: rabbitmq} | # To do: add the setting once
+        servers that connect themselves | a: {image: redis}, b: {image: redis, command: --replicaof a 6379} | # Guess: the containers form the cluster
         a user that only the primary has | a: {image: mariadb, environment: [MYSQL_DATABASE=d, MYSQL_USER=u, MYSQL_ROOT_PASSWORD=r]}, \
           b: {image: mariadb, depends_on: [a]} | d?user=root&password=r
         a password in a build argument | r: {build: {context: redis, args: {PASS: pw}}} | redis://:pw@{host}
@@ -142,9 +142,44 @@ class InitRulesTest {
         a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
         a database that the program never names | api: {build: web, ports: [8000]}, mq: {image: rabbitmq} | without faults: mq.
         a script that a variable names | m: {image: mongo, command: --replSet rs, environment: [RUN=/setup.js], volumes: ['./setup.js:/setup.js']} \
-          | # Guess: once is not needed
+          | # Guess: the containers form the cluster
         a login without TLS | es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw, xpack.security.enabled=true]} \
           | peer-ports: 9300 client: http://
+        a script that a script runs | m: {image: mongo, command: --replSet rs}, setup: {build: setup, depends_on: [m]} \
+          | client: mongodb://{host}:{port} once: {service: setup}
+        a step that does something else | m: {image: mongo, command: --replSet rs}, init-keys: {image: alpine} | rs.initiate
+        a port in a script | m: {image: mongo, environment: [P=27018], command: sh /s/start.sh, volumes: ['./setup:/s']} | port: 27018
+        a step that needs Docker | q1: {image: rabbitmq}, q2: {image: rabbitmq}, \
+          setup: {image: bash, command: sh /join.sh, volumes: ['./join.sh:/join.sh']} | See join.sh, which a run does not execute.
+        a health check that needs the setup | m: {image: mongo, command: --replSet rs, healthcheck: {test: mongosh --eval rs.status()}} \
+          | but m is ready only after the setup
+        a command for a group | api: {image: a/api, expose: [80], depends_on: [c]}, c: {image: cockroach, command: start --join c} \
+          | set -- c:26257; cockroach init --insecure --host=$$1 # To do: replace
+        routers that wait for the setup | s: {image: mongo, command: --shardsvr --replSet a}, r: {image: mongo, command: mongos --configdb c} \
+          | client: mongodb://{host}:{port} # To do: add a service without depends_on
+        a setup that waits for the routers | r: {image: mongo, command: mongos --configdb c}, setup: {image: mongo, depends_on: [r]} \
+          | but r is ready only after the setup
+        replicas of MySQL | primary: {image: mysql, command: --server-id=1}, replica: {image: mysql, command: --server-id=2} \
+          | for node in replica:3306; do
+        two primaries | primary1: {image: mysql, command: --server-id=1}, primary2: {image: mysql, command: --server-id=2} | # To do: add the
+        Galera without a bootstrap | g: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g'} | # To do: make one server bootstrap
+        Galera with a bootstrap | g1: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g2 --wsrep-new-cluster'}, \
+          g2: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g1'} | quorum: majority # Fill in the settings
+        an old version | k: {image: 'confluentinc/cp-kafka:5.0.0'} | # To do: use a newer image
+        a missing file | r: {image: redis, volumes: ['./r.conf:/r.conf'], env_file: r.env} \
+          | path not found: ./r.conf # To do: services.r.env_file: file not found: ./r.env nodes: [r]
+        a pooler for each server | pool-master: {image: pgbouncer, environment: [POSTGRESQL_USERNAME=me, POSTGRESQL_PASSWORD=pw]}, \
+          pool-slave: {image: pgbouncer}, db: {image: postgres} | entry: pool-master
+        a pooler's login | p: {image: pgbouncer, environment: [POSTGRESQL_USERNAME=me, POSTGRESQL_PASSWORD=pw]}, db: {image: postgres} \
+          | user=me&password=pw
+        a test of a cluster | c: {image: 'a/redis-cluster:7'}, test: {image: redis, command: redis-cli -h c, depends_on: [c]} \
+          | without faults: test. nodes: [c]
+        a worker that waits for its application | api: {build: web, ports: [8000]}, jobs: {build: web, command: work, depends_on: [api]} \
+          | entry: api
+        an image that is built by hand | a: {image: by-hand} | port: 5432
+        Traefik's dashboard | lb: {image: traefik, labels: ['traefik.frontend.rule=Host:lb.test']}, \
+          app: {image: whoami, labels: ['traefik.frontend.rule=Host:app.test']} | Host: app.test
+        an application with TLS | api: {image: a/api, expose: [81], environment: [SERVER_SSL_ENABLED=true]} | client: https://
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
@@ -156,6 +191,12 @@ class InitRulesTest {
         write(
                 "n.conf",
                 "cluster {\nauthorization {user: peer, password: no}\n}\nauthorization {user: me, password: pw}\n");
+        write("README.md", "docker build -t by-hand db\n");
+        write("join.sh", "docker exec q2 rabbitmqctl join_cluster rabbit@q1\n");
+        write("setup/Dockerfile", "FROM mongo\nCOPY run.sh rs.js ./\nCMD ./run.sh\n");
+        write("setup/run.sh", "mongosh m rs.js\n");
+        write("setup/rs.js", "rs.initiate()\n");
+        write("setup/start.sh", "mongod --port ${P:-1}\n");
         write("setup.js", "rs.initiate()\n");
         write("db/dockerfile", "FROM postgres\nENV POSTGRES_PASSWORD=pw\n");
         write(

@@ -71,7 +71,7 @@ public final class Environment {
         Path path = named.path();
         if (!Files.exists(path)) {
             if (alone || file.get("required", Setting::yes).orElse(true)) {
-                throw named.wrong("file not found: " + path);
+                named.blocksRun("file not found: " + path);
             }
             return;
         }

@@ -88,7 +88,7 @@ public final class GivenFiles {
         if (file.isPresent()) {
             Path path = file.get().path();
             if (!Files.isRegularFile(path)) {
-                throw file.get().wrong("file not found: " + path);
+                file.get().blocksRun("file not found: " + path);
             }
             return path;
         }

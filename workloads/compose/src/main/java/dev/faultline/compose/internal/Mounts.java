@@ -89,13 +89,13 @@ public final class Mounts {
             if (Files.isDirectory(source)) {
                 folders.put(point.target(), source);
             } else if (point.target().matches(".*/[^/]+\\.(?!d$)[a-z]+")) {
-                throw point.at().wrong("path not found: " + source);
+                point.at().blocksRun("path not found: " + source);
             }
             inVolumes.add(point);
         } else if (Files.isDirectory(source)) {
             fixed.add(bind(source, point.target(), true));
         } else {
-            throw point.at().wrong("path not found: " + source);
+            point.at().blocksRun("path not found: " + source);
         }
     }
 

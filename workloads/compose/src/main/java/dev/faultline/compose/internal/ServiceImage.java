@@ -185,7 +185,7 @@ public final class ServiceImage {
         }
         Path folder = context.project().path(context.isText() ? context.text() : ".");
         if (!Files.isDirectory(folder)) {
-            throw context.wrong("directory not found: " + folder);
+            context.blocksRun("directory not found: " + folder);
         }
         return folder.toString();
     }

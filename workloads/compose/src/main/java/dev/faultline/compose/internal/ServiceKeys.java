@@ -78,10 +78,12 @@ final class ServiceKeys {
         for (Setting setting : service.entries()) {
             String reason = REFUSED.get(setting.name());
             if (reason != null) {
-                throw setting.wrong("is not supported: " + reason + "; if " + service.name()
+                setting.blocksRun("is not supported: " + reason + "; if " + service.name()
                         + " is a tool that the test does not need, leave it out by adding profiles: [tools] to it");
             }
         }
-        service.allow(ALL);
+        REFUSED.keySet().stream()
+                .reduce(service, Setting::without, (first, last) -> last)
+                .allow(ALL);
     }
 }

@@ -2,6 +2,7 @@ package dev.faultline.compose.yaml;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param folder what paths in the file are relative to
  * @param variables that the file may refer to
  * @param referenced gets the name of each variable that is looked up
+ * @param toDo gets what the user must change before a run; without it, the first such problem is an error
  */
-public record Project(String name, Path folder, Map<String, String> variables, Consumer<String> referenced) {
+public record Project(
+        String name,
+        Path folder,
+        Map<String, String> variables,
+        Consumer<String> referenced,
+        Optional<Consumer<String>> toDo) {
     static final Project NONE = new Project("", Path.of(""), Map.of());
 
     public Project {
@@ -24,12 +31,12 @@ public record Project(String name, Path folder, Map<String, String> variables, C
 
     /** One that does not record which variables are looked up. */
     public Project(String name, Path folder, Map<String, String> variables) {
-        this(name, folder, variables, variable -> {});
+        this(name, folder, variables, variable -> {}, Optional.empty());
     }
 
     /** A part of this project that has its own folder and variables. */
     public Project in(Path otherFolder, Map<String, String> others) {
-        return new Project(name, otherFolder, others, referenced);
+        return new Project(name, otherFolder, others, referenced, toDo);
     }
 
     /** The value of a variable that the system depends on. */

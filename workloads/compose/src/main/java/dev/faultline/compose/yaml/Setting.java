@@ -65,6 +65,11 @@ public final class Setting {
         return new IllegalArgumentException(place() + ": " + (path.isEmpty() ? "" : path + ": ") + what);
     }
 
+    /** Throws the complaint, unless the project collects what the user must change. */
+    public void blocksRun(String what) {
+        project().toDo().orElseThrow(() -> wrong(what)).accept(path + ": " + what);
+    }
+
     public boolean isEmpty() {
         return piece.content() == null;
     }

@@ -31,7 +31,8 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             Pattern.compile("(?<![a-z])(?:api|backend|service|node|master|slave|primary|replica|secondary)(?![a-z])");
     private static final Pattern FRONT_END = Pattern.compile("front|react|vue|angular|svelte|(?:^|[-_])(?:client|ui)$");
     private static final Pattern SERVER_SIDE = Pattern.compile("(?i)eureka_|eureka\\.client|spring.datasource");
-    private static final Pattern SENTINEL = Pattern.compile("--sentinel|redis-sentinel|valkey-sentinel");
+    private static final Pattern FAILOVER =
+            Pattern.compile("(?m)^command .*(?:--|redis-|valkey-)sentinel|^mount .*/orchestrator\\.conf");
     private static final Pattern SETUP =
             Pattern.compile("(?i)(?<![a-z])(?:init|(?:setup|creator)(?![a-z]))|setup$|init$");
     private static final Pattern SCRIPT = Pattern.compile("\\.(?:sh|js)\\b|^sleep |(?<![\\w-])(?:mongosh|mongo --|psql"
@@ -41,13 +42,12 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             "(?m)(?:^(?:command |exec |gosu |su ).*?|^|&& )(?:\\S*/)?(?<![\\w-])"
                     + "(?:mongo[ds]|(?:redis|valkey|rabbitmq)-server|mysqld|kafka-server-start(?:\\.sh)?)(?![\\w.:-])|pg_basebackup|--replSet\\b");
 
-    private static final Pattern STAYS = Pattern.compile("sleep inf|tail -f|while (?:true|:)");
+    private static final Pattern STAYS =
+            Pattern.compile("sleep inf|tail -f|while (?:true|:)(?!(?s:.)*(?:break|exit 0))");
 
     boolean contains(Clues service) {
         boolean awaited = needs(service).anyMatch(need -> need.condition().equals(Dependency.COMPLETED));
-        if (awaited
-                || isCalled(service, TOOL)
-                || SENTINEL.matcher(service.command()).find()) {
+        if (awaited || isCalled(service, TOOL) || service.says(FAILOVER)) {
             return true;
         }
         boolean served =
@@ -73,7 +73,10 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 .get("restart", Setting::text)
                 .orElse("no")
                 .matches("always|unless.*");
-        return (SETUP.matcher(service.name()).find() || (isScript(service) && !isCalled(service, LIKELY_TOOL)))
+        return (SETUP.matcher(service.name()).find()
+                        || (isScript(service)
+                                && !isCalled(service, LIKELY_TOOL)
+                                && (!isCalled(service, TOOL) || service.name().matches(".*(?:migrat|mc|flyway).*"))))
                 && !service.says(STAYS)
                 && !restarts
                 && needs(service).findAny().isEmpty();
@@ -141,7 +144,8 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && products.stream().noneMatch(product -> product.isImage(service.image()))
                 && services.stream()
                         .filter(other -> (service.waitsFor(other) || (other.waitsFor(service) && !other.isBuilt()))
-                                && !other.image().isEmpty())
+                                && !other.image().isEmpty()
+                                && !isScript(other))
                         .anyMatch(
                                 other -> service.image()
                                         .matches(

@@ -68,6 +68,7 @@ record Calls(List<Tier> all, List<Clues> services) {
     private boolean waitsThroughTool(Clues application, Clues store) {
         return services.stream()
                 .filter(tool -> all.stream().noneMatch(tier -> tier.members.contains(tool)))
+                .filter(tool -> !tool.name().matches("(?i).*(?:apm|logstash|beat|fluent|otel|jaeger|zipkin|kibana).*"))
                 .anyMatch(tool -> application.waitsFor(tool) && tool.waitsFor(store));
     }
 
@@ -128,7 +129,10 @@ record Calls(List<Tier> all, List<Clues> services) {
                         .count()
                 == 1;
         unused.stream()
-                .filter(store -> !tier.isStatic() && tier.calls.stream().noneMatch(Tier::isStore))
+                .filter(store -> !tier.isStatic()
+                        && tier.calls.stream()
+                                .noneMatch(called ->
+                                        called.isStore() && (code.isEmpty() || called.product.equals(store.product))))
                 .filter(store -> code.isEmpty()
                         ? only && unused.size() == 1 && Product.isOwnProgram(tier.first())
                         : code.contains(store.product.map(Product::word).orElse(store.name())))

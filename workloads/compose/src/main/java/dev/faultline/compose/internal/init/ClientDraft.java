@@ -8,6 +8,8 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private static final String PROGRAM = "[./my-client, \"{host}\", \"{port}\"]";
     private static final String PROBE_ONLY =
             "A URL serves only the workload probe, which checks no data. To check data, declare your requests.";
+    private static final Pattern TLS =
+            Pattern.compile("(?im)^server.ssl.(?:enabled=true|key.?store=)|^ASPNETCORE_URLS=https:[^;\\n]*$");
     private static final Pattern GRPC = Pattern.compile("(?s)\\A(?=.*grpc_pass)(?!.*proxy_pass)");
 
     void write() {
@@ -53,8 +55,12 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     }
 
     private void addKnown(Tier served, String url) {
-        if (served.setting("caveat-when").isEmpty() || served.matches("caveat-when")) {
+        if (served.setting("caveat-when").isEmpty() || served.allMatch("caveat-when")) {
             served.setting("caveat").ifPresent(caveat -> lines.comment("To do: " + caveat));
+        }
+        if (served.matches("old-when")) {
+            lines.comment(
+                    "To do: use a newer image, or your own client. The built-in client does not support this version.");
         }
         if (url.startsWith("http")) {
             lines.comment(PROBE_ONLY);
@@ -79,7 +85,8 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     }
 
     private boolean isSecure() {
-        return entryPort().filter(PortGuess::isHttps).isPresent();
+        return entryPort().filter(PortGuess::isHttps).isPresent()
+                || guess.entry().first().says(TLS);
     }
 
     private boolean speaksHttp() {

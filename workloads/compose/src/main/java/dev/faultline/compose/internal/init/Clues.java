@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 final class Clues {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w$])(\\d{1,5})\\b");
 
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)(?::?[-=]([^${}]*))?}|(\\w+))");
     private static final Pattern APPLICATION_NAME =
             Pattern.compile("application(?:\\.|:\\s+)name ?[=:] ?[\"']?([\\w-]+)");
 
@@ -88,12 +90,16 @@ final class Clues {
         Stream.of("RUN", "COPY")
                 .forEach(kind -> dockerfile.arguments(kind).forEach(words -> lines.add(kind + " " + words)));
         ConfigFiles.mounts(at).forEach(mount -> lines.add("mount " + mount.target()));
+        Map<String, String> variables = new TreeMap<>(dockerfile.variables());
+        variables.putAll(Environment.variables(at));
         this.files = ConfigFiles.of(
-                at, builder, top, command + " " + Environment.variables(at).values());
+                at, builder, top, command + "\n" + at.get("healthcheck", Setting::plain) + "\n" + variables.values());
         Stream.concat(files.stream().map(ConfigFiles::read), ConfigFiles.inline(at, top))
                 .flatMap(ConfigFiles::lines)
                 .forEach(lines::add);
-        this.text = String.join("\n", lines).replaceAll("[\"']", "").replaceAll("[ \\t]+", " ");
+        this.text = expanded(String.join("\n", lines), variables)
+                .replaceAll("[\"']", "")
+                .replaceAll("[ \\t]+", " ");
         this.ports = service.ports().isEmpty()
                 ? ports(NUMBER, dockerfile.arguments("EXPOSE").collect(Collectors.joining(" ")))
                 : service.ports();
@@ -104,6 +110,13 @@ final class Clues {
                 Pattern.compile(hostAndPort + "|" + BEFORE_HOST + names + "(?![\\w.-]|:[^\\s@/,]*@)|=" + names + ",");
         this.addressInCode = Pattern.compile("(?i)(?:(?:://|://\\S{1,80}@|(?:host|server)\\w{0,9}(?:=|: ?|,\\s?))"
                 + names + "(?![\\w.(-]|:[^\\s@/,]*@)|(?<![\\w.-])" + names + ":\\d{2,5}\\b)");
+    }
+
+    /** Fills in the variables as a shell or a template in the container would. */
+    private static String expanded(String text, Map<String, String> variables) {
+        return VARIABLE.matcher(text)
+                .replaceAll(use -> Matcher.quoteReplacement(variables.getOrDefault(
+                        use.group(use.group(1) == null ? 3 : 1), use.group(2) == null ? use.group() : use.group(2))));
     }
 
     /** An env file that different programs share has the addresses of all, so the program's code or its dependencies decide. */

@@ -32,9 +32,11 @@ final class Code {
 
     /** An image that is built separately often has its sources in a directory with about the service's name. */
     static List<Path> namedAfter(Setting service) {
-        return Stream.of(entries(service.project().folder()))
+        return Stream.of(".", "..")
+                .flatMap(folder -> Stream.of(entries(service.project().path(folder))))
                 .filter(entry -> entry.isDirectory() && bare(entry.getName()).equals(bare(service.name())))
                 .map(File::toPath)
+                .limit(1)
                 .toList();
     }
 
@@ -42,7 +44,7 @@ final class Code {
         return name.toLowerCase(Locale.ROOT).replaceAll("(?:micro)?service|[^a-z]", "");
     }
 
-    private static File[] entries(Path directory) {
+    static File[] entries(Path directory) {
         File[] entries =
                 Objects.requireNonNullElse(directory.toAbsolutePath().toFile().listFiles(), new File[0]);
         Arrays.sort(entries);
@@ -55,8 +57,12 @@ final class Code {
      * @param foreign what only other services mount
      */
     static List<Path> files(List<Path> roots, List<Path> foreign) {
+        return files(roots, foreign, SOURCE);
+    }
+
+    static List<Path> files(List<Path> roots, List<Path> foreign, Pattern names) {
         List<Path> files = new ArrayList<>(roots.stream()
-                .filter(root -> SOURCE.matcher(root.toString()).matches() && Files.isRegularFile(root))
+                .filter(root -> names.matcher(root.toString()).matches() && Files.isRegularFile(root))
                 .toList());
         Deque<Path> directories = new ArrayDeque<>(roots);
         for (int seen = 0; seen < DIRECTORIES_MAX && !directories.isEmpty(); seen++) {
@@ -71,7 +77,7 @@ final class Code {
                 }
                 if (entry.isDirectory() && !new File(entry, "Dockerfile").exists()) {
                     directories.add(entry.toPath());
-                } else if (SOURCE.matcher(entry.getName()).matches()) {
+                } else if (names.matcher(entry.getName()).matches()) {
                     files.add(entry.toPath());
                 }
             }

@@ -1,6 +1,7 @@
 package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.MountPoint;
+import dev.faultline.compose.internal.Volumes;
 import dev.faultline.compose.yaml.Setting;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,55 +13,83 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the configuration that a service gets from files. A file that cannot be read counts as empty. */
 final class ConfigFiles {
     private static final int BYTES_MAX = 256 * 1024;
-    private static final int FILES_MAX = 20;
+    private static final int FILES_MAX = 40;
     private static final String CONFIG = ".*\\.(conf|cfg|cnf)(\\.template)?|Caddyfile";
     /** Files of these kinds are configuration if they are copied by name, or lie in a directory for configuration. */
     private static final String SETTINGS = CONFIG + "|.*\\.(ya?ml|xml|ini|toml|hcl|properties|template|tm?pl)";
 
+    private static final String SCRIPT = ".*\\.(sh|js|sql)";
+    private static final Pattern PROGRAM = Pattern.compile("\\b(?:node|nodemon|pm2\\S*|bun) \\S");
     private static final Pattern CONFIG_DIRECTORY = Pattern.compile("/etc/|conf");
 
     private ConfigFiles() {}
 
     /** The mounted files, the files of {@code configs}, and those that the Dockerfile copies.
      *
-     * @param command its command and the values of its variables, which name the scripts that it runs
+     * @param command its command, its health check and the values of its variables, which name the scripts that it runs
      */
     static List<Path> of(Setting service, Setting builder, Setting top, String command) {
         List<Path> files = new ArrayList<>();
-        for (MountPoint mount : mounts(service)) {
+        List<Path> scripts = new ArrayList<>();
+        for (MountPoint mount : mounts(service, new Volumes(top, List.of())::mounted)) {
             boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql)")
                     && !command.contains(mount.target().replaceFirst(".*/", ""));
-            if (mount.kind().equals("bind") && !idle) {
-                files.add(mount.path());
+            if (mount.kind().equals("bind")) {
+                (idle ? scripts : files).add(mount.path());
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
-                String names = mount.target().contains("initdb")
-                        ? ".*\\.(sh|sql|js)"
-                        : configures ? SETTINGS + "|.*\\.json" : CONFIG;
-                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names, command));
+                String names =
+                        mount.target().contains("initdb") ? SCRIPT : configures ? SETTINGS + "|.*\\.json" : CONFIG;
+                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names));
+                scripts.addAll(inDirectory(mount.path(), 2, SCRIPT));
             }
         }
         configs(service, top)
                 .forEach(config -> config.get("file", Setting::path).ifPresent(files::add));
         Path project = service.project().folder().toAbsolutePath().normalize();
         Optional<Path> context = Dockerfile.context(builder);
-        context.ifPresent(folder -> Dockerfile.of(builder)
-                .copied()
-                .flatMap(source -> resolve(folder, source.replaceFirst("/?[^/]*\\*.*", "")).stream())
-                // A copy of the whole project has the other services' files too.
-                .filter(source -> !project.startsWith(source.toAbsolutePath()))
-                .forEach(source -> files.addAll(copied(source, command))));
+        context.stream()
+                .flatMap(folder -> Dockerfile.of(builder)
+                        .copied()
+                        .flatMap(source -> resolve(folder, source.replaceFirst("/?[^/]*\\*.*", "")).stream()))
+                .forEach(source -> {
+                    scripts.addAll(
+                            source.toString().matches(SCRIPT) ? List.of(source) : inDirectory(source, 2, SCRIPT));
+                    // A copy of the whole project has the other services' files too.
+                    if (!project.startsWith(source.toAbsolutePath())) {
+                        files.addAll(copied(source));
+                    }
+                });
         files.removeIf(file -> !Files.isRegularFile(file));
         if (context.isEmpty() && files.isEmpty()) {
             // An image that is built separately often has its sources in a directory with the service's name.
-            files.addAll(inDirectory(service.project().path(service.name()), 1, CONFIG, command));
+            files.addAll(inDirectory(service.project().path(service.name()), 1, CONFIG));
         }
+        addExecuted(scripts, command, files);
+        files.stream()
+                .filter(file -> file.toString().endsWith(".sh"))
+                .toList()
+                .forEach(script -> addExecuted(scripts, read(script), files));
         return files.stream().distinct().toList();
+    }
+
+    /** Adds the scripts that the text names, and those that they name. The programs of Node.js are not configuration. */
+    private static void addExecuted(List<Path> scripts, String text, List<Path> files) {
+        String code = String.join(
+                "\n", lines(text).filter(line -> !PROGRAM.matcher(line).find()).toList());
+        for (Path script : scripts) {
+            String name = Pattern.quote(String.valueOf(script.getFileName()));
+            if (!files.contains(script) && Endpoints.has("(?<![\\w.-])" + name + "\\b", code)) {
+                files.add(script);
+                addExecuted(scripts, read(script), files);
+            }
+        }
     }
 
     /** The texts of the {@code configs} that are written in the Compose file. */
@@ -75,15 +104,19 @@ final class ConfigFiles {
     }
 
     static List<MountPoint> mounts(Setting service) {
+        return mounts(service, MountPoint::of);
+    }
+
+    private static List<MountPoint> mounts(Setting service, Function<Setting, MountPoint> reader) {
         return service.get("volumes").map(Setting::items).orElse(List.of()).stream()
-                .map(MountPoint::of)
+                .map(reader)
                 .toList();
     }
 
     /** The lines of a file, without indentation and comments. */
     static Stream<String> lines(String text) {
         return text.lines()
-                .map(line -> line.replaceFirst("(?:^|\\s)#.*", "").strip())
+                .map(line -> line.replaceFirst("(?:^|\\s)#.*|^\\s*//.*", "").strip())
                 .filter(line -> !line.isEmpty());
     }
 
@@ -95,23 +128,19 @@ final class ConfigFiles {
         }
     }
 
-    private static List<Path> copied(Path source, String command) {
+    private static List<Path> copied(Path source) {
         return String.valueOf(source.getFileName()).matches(SETTINGS + "|.*\\.(sh|sql)")
                 ? List.of(source)
-                : inDirectory(source, 1, CONFIG, command);
+                : inDirectory(source, 1, CONFIG);
     }
 
-    /** The files in a directory whose names match, and the scripts in it that the command names. */
-    private static List<Path> inDirectory(Path directory, int depth, String names, String command) {
+    /** The files in a directory whose names match. */
+    private static List<Path> inDirectory(Path directory, int depth, String names) {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.walk(directory, depth)) {
-            return files.filter(file -> {
-                        String name = String.valueOf(file.getFileName());
-                        return name.matches(names)
-                                || (name.matches(".*\\.(sh|js|sql)") && command.contains("/" + name));
-                    })
+            return files.filter(file -> String.valueOf(file.getFileName()).matches(names))
                     .sorted()
                     .limit(FILES_MAX)
                     .toList();

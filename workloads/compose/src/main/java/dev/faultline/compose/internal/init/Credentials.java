@@ -42,7 +42,8 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     /** @param source the text of the file that gets the section; a value from another file must not be copied to it */
     static Credentials of(Tier tier, Tier entry, Setting written, String source) {
         String client = tier.setting("client").orElse("");
-        return Stream.concat(Stream.of(tier.primary()), tier.members.stream())
+        return Stream.of(List.of(tier.primary()), tier.members, entry.members)
+                .flatMap(List::stream)
                 .map(member -> of(tier, entry, member.service(), written, source))
                 .max(Comparator.comparing(
                         found -> found.passwordVariable(client).isPresent()))

@@ -1,6 +1,7 @@
 package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.Program;
+import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,21 @@ record Dockerfile(String base, List<String> lines) {
                 .map(build -> build.isText()
                         ? build.path()
                         : build.get("context", Setting::path)
-                                .orElse(build.project().folder()));
+                                .orElse(build.project().folder()))
+                .or(() -> service.get("image", Setting::text).flatMap(image -> builtByHand(image, service.project())));
+    }
+
+    /** The directory from which the project's README or scripts build this image. */
+    private static Optional<Path> builtByHand(String image, Project project) {
+        Pattern command = Pattern.compile("docker (?:image )?build (?:--\\S+ )*-t "
+                + Pattern.quote(image.replaceFirst(":[^/]*$", "")) + "(?::\\S+)? ([\\w./][\\w./-]*)");
+        return Stream.of(Code.entries(project.folder()))
+                .filter(file -> file.getName().matches("(?i).*\\.(?:md|sh)|Makefile"))
+                .flatMap(
+                        file -> command.matcher(ConfigFiles.read(file.toPath())).results())
+                .map(match -> project.path(match.group(1)))
+                .filter(Files::isDirectory)
+                .findFirst();
     }
 
     private static List<String> instructions(String text) {

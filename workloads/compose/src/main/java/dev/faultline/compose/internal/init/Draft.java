@@ -3,11 +3,9 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,9 +14,11 @@ public final class Draft {
     private final Guess guess;
     private final Map<Tier, String> names = new LinkedHashMap<>();
     private final Lines lines = new Lines();
+    private final SetupDraft setup;
 
     private Draft(Guess guess) {
         this.guess = guess;
+        this.setup = new SetupDraft(guess, lines);
         for (Tier tier : guess.tiers()) {
             String base = tier.name().replaceFirst("^[^A-Za-z0-9]", "group$0");
             String name = base;
@@ -68,7 +68,7 @@ public final class Draft {
             lines.nest("groups", () -> guess.tiers().forEach(tier -> lines.nest(name(tier), () -> addTier(tier))));
         }
         new ClientDraft(guess, credentials, lines).write();
-        addSetup();
+        setup.write();
         return lines.toString();
     }
 
@@ -116,6 +116,7 @@ public final class Draft {
             explain("The directory that holds all data. Disk faults need it.");
             lines.guessed("data", Credentials.quoted(folder.replace("$", "$$")), "this mount holds all data.");
         });
+        setup.addCommand(tier);
     }
 
     private void addNodes(Tier tier) {
@@ -194,7 +195,7 @@ public final class Draft {
     }
 
     private void addCalls(Tier tier) {
-        if (!tier.isStore() && tier.first().text().contains("host.docker.internal:")) {
+        if (!tier.isStore() && !tier.isRegistry() && tier.first().text().contains("host.docker.internal:")) {
             lines.comment(
                     "To do: if host.docker.internal stands for a service, use its name. A run publishes no ports.");
         }
@@ -221,39 +222,6 @@ public final class Draft {
         } else if (mayCall) {
             lines.comment("Guess: it needs no other group.");
         }
-    }
-
-    private void addSetup() {
-        guess.setup().ifPresent(service -> {
-            lines.guessed("once", "{service: " + service.name() + "}", "it sets up the running nodes and exits.");
-        });
-        guess.tiers().stream()
-                .flatMap(tier -> setupComment(tier).stream())
-                .min(Comparator.comparing(comment -> comment.startsWith("Guess")))
-                .filter(comment -> guess.setup().isEmpty())
-                .map(comment -> guess.setupSteps().isEmpty() || comment.startsWith("Guess")
-                        ? comment
-                        : "Guess: once is not needed, because "
-                                + guess.setupSteps().get(0).name() + " sets up the servers.")
-                .ifPresent(lines::comment);
-    }
-
-    /** Several servers of any product get a comment, so that a missing step never goes unnoticed. */
-    private Optional<String> setupComment(Tier tier) {
-        if (tier.matches("setup-when")) {
-            return tier.setting("setup")
-                    .map(step -> guess.mentions(tier.words("set-up-with"))
-                            ? "Guess: once is not needed, because a service already " + step
-                            : "To do: add the setting once, with a command that " + step);
-        }
-        if (!tier.isStore() || tier.containers() == 1) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                guess.isJoined(tier)
-                        ? "Guess: once is not needed, because the servers join each other when they start."
-                        : "To do: nothing in the files makes the servers of " + name(tier)
-                                + " replicate. Configure that, or add the setting once with a command that does.");
     }
 
     private static String list(Stream<String> words) {

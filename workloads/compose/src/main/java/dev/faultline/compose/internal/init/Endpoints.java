@@ -56,6 +56,8 @@ record Endpoints(Map<Path, String> files) {
     private static final Pattern DEMANDS = Pattern.compile(
             "(?is)(?:query|headers?|args|cookies|session)\\b.{0,200}(?:\\b40[013]\\b|BadRequest|Unauthorized)"
                     + "|Depends\\(\\w*(?:user|auth|token|key)|redirect|def \\w+\\((?!\\w*id:)\\w+: (?:str|int)[,)]|\\A, (?:async )?\\(string ");
+    private static final Pattern HEALTH_SETTING =
+            Pattern.compile("(?m)^\\w*HEALTH\\w*_(?:PATH|ROUTE|ENDPOINT)=(/\\S*)");
     private static final Pattern PERMITTED = Pattern.compile("Matchers\\((?!HttpMethod.P)([^)]*)\\)\\s*\\.permitAll");
 
     static List<String> in(List<Path> sources, String settings) {
@@ -90,7 +92,9 @@ record Endpoints(Map<Path, String> files) {
                 && !all.matches("(?s).*(?:management\\.server\\.port|management:\\s+server:|base-path).*");
         return Stream.of(
                         routes,
+                        first(HEALTH_SETTING, settings).map(match -> match.group(1)).stream(),
                         Stream.of("/actuator/health").filter(path -> actuator),
+                        Stream.of("/admin/login/").filter(path -> has("admin/.{0,12}admin\\.site\\.urls", all)),
                         Stream.of("/docs").filter(path -> has("= FastAPI\\((?![^)]*(?:docs|openapi)_url)", all)))
                 .flatMap(paths -> paths)
                 .filter(path -> !secured
@@ -218,7 +222,18 @@ record Endpoints(Map<Path, String> files) {
                                 .flatMap(own ->
                                         prefix(other, mount.group(1), depth + 1).map(outer -> join(outer, own)))
                                 .stream()))
-                .findFirst();
+                .findFirst()
+                .or(() -> throughIndex(file, depth));
+    }
+
+    /** A directory's index may export the routers of its files without a prefix. */
+    private Optional<String> throughIndex(Path file, int depth) {
+        return Stream.of("index.js", "index.ts")
+                .map(file::resolveSibling)
+                .filter(index ->
+                        !index.equals(file) && has("export", text(index)) && !has("[\"'`]/|use\\(", text(index)))
+                .findFirst()
+                .flatMap(index -> mounted(index, "router", depth));
     }
 
     private static boolean imports(String text, Path file, String arguments) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,9 +20,6 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     /** An image without a publisher, or the variables of common web frameworks. */
     private static final Pattern OWN_PROGRAM =
             Pattern.compile("(?m)^(?:image [^/\\n]*$|SPRING_DATA|ASPNETCORE_|NODE_ENV=|RAILS_ENV=|DJANGO_|FLASK_)");
-
-    private static final Pattern JOINS = Pattern.compile(
-            "(?i)join|seed|discovery|peer|cluster(?:ed|[._-](?:with|nodes|formation|name))|_servers|quorum|raft|\\{\\d+\\.\\.\\.");
 
     static Guess of(List<Clues> services) {
         List<Clues> running =
@@ -102,7 +98,15 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 && tier.reach().stream().anyMatch(called -> called.isStore() && called.containers() > 1);
         boolean hasBackEnd =
                 tier.isStatic() && all.stream().anyMatch(other -> other.isApplication() && !other.isStatic());
+        boolean hidden = !tier.isGateway()
+                && tier.first().service().ports().isEmpty()
+                && tier.calls.stream()
+                        .anyMatch(called -> called.isApplication()
+                                && !called.isRegistry()
+                                && isSameProject(called, tier)
+                                && !called.first().service().ports().isEmpty());
         return !console
+                && !hidden
                 && !hasBackEnd
                 && (tier.isGateway()
                         || (tier.calls.isEmpty() && tier.containers() > 1)
@@ -148,31 +152,9 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 .toList();
     }
 
-    /** The only setup step, unless a node has a health check, which might wait for that step. */
-    Optional<Clues> setup() {
-        List<Clues> found = setupSteps();
-        boolean checked = tiers.stream()
-                .anyMatch(tier -> tier.first().service().at().get("healthcheck").isPresent());
-        return found.size() == 1 && !checked ? Optional.of(found.get(0)) : Optional.empty();
-    }
-
     /** Whether any service has one of these words in its name or settings, in upper or lower case. */
     boolean mentions(List<String> words) {
-        return services.stream()
-                .map(service -> service.text().toLowerCase(Locale.ROOT))
-                .anyMatch(text -> words.stream().anyMatch(word -> text.contains(word.toLowerCase(Locale.ROOT))));
-    }
-
-    /** Whether the servers of a tier become one system without a manual step, or are independent by design. */
-    boolean isJoined(Tier tier) {
-        if (!tier.calls.isEmpty()
-                || (tier.setting("quorum").isPresent() && tier.words("calls").isEmpty())) {
-            return true;
-        }
-        return tier.words("joins-with").isEmpty()
-                ? tier.relatesTo(tier, Clues::hasAddressOf)
-                        || tier.members.stream().anyMatch(one -> one.says(JOINS))
-                : mentions(tier.words("joins-with"));
+        return services.stream().anyMatch(service -> SetupDraft.has(service.text(), words));
     }
 
     boolean isSharded(Tier tier) {

@@ -46,6 +46,12 @@ final class Lines {
         depth--;
     }
 
+    /** Adds a setting whose value has several lines. */
+    void block(String name, String value) {
+        stated(name, "|");
+        value.lines().forEach(line -> append("  " + line));
+    }
+
     private void append(String line) {
         text.append("  ".repeat(depth)).append(line).append('\n');
     }

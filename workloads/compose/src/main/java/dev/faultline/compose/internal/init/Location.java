@@ -38,7 +38,8 @@ record Location(String host, String pattern, String from, String to, String targ
         List<Location> found = Stream.of(
                         sections.stream().flatMap(server -> nginx(server, text)),
                         sections.stream().flatMap(frontend -> haproxy(frontend, text)),
-                        traefik(text, ANY),
+                        // The labels of Traefik's own container route to its dashboard.
+                        traefik(text.replaceAll("(?m)^traefik\\..*", ""), ANY),
                         tier.calls.stream()
                                 .flatMap(called -> traefik(
                                         called.first().text(), called.first().name())),
@@ -118,7 +119,7 @@ record Location(String host, String pattern, String from, String to, String targ
                 TRAEFIK.matcher(text)
                         .results()
                         .filter(rule -> !rule.group(1).contains("dashboard")
-                                && !(target.equals(ANY) && text.contains("api@internal")))
+                                && !(target.equals(ANY) && rule.group(2).contains("api@internal")))
                         .map(rule -> prefix(
                                 group("Host[(:]`?([\\w.-]+)", rule.group(1)).orElse(""),
                                 group("Path\\w*[(:]`?(/[\\w/.-]*)", rule.group(1))

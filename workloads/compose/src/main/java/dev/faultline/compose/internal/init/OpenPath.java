@@ -13,8 +13,7 @@ public final class OpenPath {
     /** Also the name of the variable that stands in for the path during the search. No shell can set it. */
     public static final String PLACEHOLDER = "{path}";
 
-    static final String TO_DO =
-            "To do: replace {path} with a path that answers a GET, or let init --check find one. The files show none.";
+    static final String TO_DO = "To do: replace {path} with a path that answers a GET, or let init --check find one.";
 
     private static final Pattern USE = Pattern.compile("(?<=\\{port}|GET )\\{path}");
 

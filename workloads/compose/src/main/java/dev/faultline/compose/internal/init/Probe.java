@@ -34,6 +34,9 @@ record Probe(String path, String host, String evidence, int rank) {
             "(?i).*(?:log_?(?:in|out)|sign|regist|creat|delet|remov|add|updat|reset|purge|clear|send|publish"
                     + "|crash|kill|exit|shut|error|fail|slow|heavy|stress|search|stream|/ws|socket|/me\\b|profile|verify|callback|admin|favicon|fallback|token|validat|cancel|google|oauth|metrics|download|upload|\\*).*");
 
+    /** The pages that FastAPI and Django add. */
+    private static final List<String> BUILT_IN = List.of("/docs", "/admin/login/");
+
     private static final Pattern BUILT_PAGES = Pattern.compile("(?m)^COPY .*nginx/html");
     private static final Pattern WEB_ROOT = Pattern.compile(".*/(?:html|www|htdocs)(?:/public)?");
 
@@ -138,16 +141,20 @@ record Probe(String path, String host, String evidence, int rank) {
         String host =
                 Endpoints.has("ALLOWED_HOSTS=(?!.*\\*).*localhost", service.text() + service.code()) ? "localhost" : "";
         String evidence = "the source code of " + service.name() + " has this route";
-        return paths.stream().filter(UNSUITABLE.asMatchPredicate().negate()).flatMap(path -> {
-            String filled = path.replaceFirst("(?i)(?<=/)(?::\\w*id|[{<](?:int:)?\\w*id(?::\\w+)?[}>])(?=/|$)", "1");
-            int rank = HEALTH.matcher(path).matches()
-                    ? ROUTE - 2
-                    : PLAIN.matcher(path).matches() ? ROUTE - 1 : path.equals("/docs") ? FILE : ROUTE;
-            return filled.equals(path)
-                    ? Stream.of(new Probe(path, host, evidence, rank))
-                    : Stream.of(new Probe(filled, host, evidence + ", and a script inserts the id 1", SEEDED))
-                            .filter(probe -> guess.mentions(List.of("insert into", "insertMany")));
-        });
+        return paths.stream()
+                .filter(path ->
+                        BUILT_IN.contains(path) || !UNSUITABLE.matcher(path).matches())
+                .flatMap(path -> {
+                    String filled =
+                            path.replaceFirst("(?i)(?<=/)(?::\\w*id|[{<](?:int:)?\\w*id(?::\\w+)?[}>])(?=/|$)", "1");
+                    int rank = HEALTH.matcher(path).matches()
+                            ? ROUTE - 2
+                            : PLAIN.matcher(path).matches() ? ROUTE - 1 : BUILT_IN.contains(path) ? FILE : ROUTE;
+                    return filled.equals(path)
+                            ? Stream.of(new Probe(path, host, evidence, rank))
+                            : Stream.of(new Probe(filled, host, evidence + ", and a script inserts the id 1", SEEDED))
+                                    .filter(probe -> guess.mentions(List.of("insert into", "insertMany")));
+                });
     }
 
     /** A web server has an index page, unless a mount hides it. */

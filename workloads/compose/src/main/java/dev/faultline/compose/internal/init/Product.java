@@ -38,8 +38,11 @@ record Product(String word, Map<String, String> settings) {
             "tls-when",
             "caveat-when",
             "leader-when",
+            "once-unless",
+            "old-when",
             "setup-when");
     private static final List<String> TEXTS = List.of(
+            "like",
             "client",
             "options",
             "user",
@@ -54,6 +57,7 @@ record Product(String word, Map<String, String> settings) {
             "cache",
             "caveat",
             "setup",
+            "once",
             "set-up-with",
             "votes-with",
             "joins-with",
@@ -88,8 +92,20 @@ record Product(String word, Map<String, String> settings) {
                 throw new IllegalArgumentException(location + ": " + e.getMessage(), e);
             }
         });
+        List<Product> described = List.copyOf(products);
+        products.replaceAll(product -> product.inheriting(described));
         products.sort(Comparator.comparingInt(Product::rank).thenComparing(Product::toString));
         return products;
+    }
+
+    private Product inheriting(List<Product> products) {
+        Map<String, String> all = new TreeMap<>();
+        products.stream()
+                .filter(other -> words("like").contains(other.word))
+                .forEach(other -> all.putAll(other.settings));
+        all.keySet().removeAll(List.of("names", "role-of", "when"));
+        all.putAll(settings);
+        return new Product(word, all);
     }
 
     private static List<Product> parse(String text) throws IOException {

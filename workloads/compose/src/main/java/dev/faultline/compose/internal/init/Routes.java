@@ -23,11 +23,15 @@ final class Routes {
     private static final Pattern SECONDARY = Pattern.compile("(?i)^(?:frontend|listen) (?!\\S*(?:write|primary|master))"
             + "\\S*(?:read|replica|standby|slave|secondary|[-_]ro\\b|stats|admin|mgmt|manage|ui\\b|console|dashboard)");
 
+    /** Traefik's setting that redirects all requests of an entry point. */
+    private static final Pattern ONLY_HTTPS =
+            Pattern.compile("(?i)http\\.redirect(?:ions|])|\nredirections:|Redirect\\.EntryPoint");
+
     private Routes() {}
 
     /** Whether a service's name says that it serves only reads. */
     static boolean isReadOnly(String name) {
-        return name.matches("(?i).*[-_.](?:ro|read|reader|readonly)[-_.]?\\d*");
+        return name.matches("(?i).*[-_.](?:ro|read|reader|readonly|slave|standby)[-_.]?\\d*");
     }
 
     /** Each text lists the addresses of servers that share the same requests. */
@@ -58,6 +62,9 @@ final class Routes {
 
     /** The ports from which it forwards requests. Ports for replicas and consoles count only if there are no others. */
     static List<Integer> ports(Clues balancer) {
+        if (balancer.says(ONLY_HTTPS) && balancer.ports().contains(443)) {
+            return List.of(443);
+        }
         List<String> sections = SECTION.splitAsStream(balancer.text())
                 .filter(section -> FORWARDS.matcher(section).find()
                         && LISTENS.matcher(section).find())

@@ -1,0 +1,167 @@
+package dev.faultline.compose.internal.init;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the setting {@code once}, or a comment on how several servers become one system. */
+final class SetupDraft {
+    private static final Pattern JOINS = Pattern.compile(
+            "(?i)join|seed|discovery|peer|cluster(?:ed|[._-](?:with|nodes|formation|name))|_servers|quorum|raft|\\{\\d+\\.\\.\\.");
+    /** A container cannot run such a script, unless it has the socket of the Docker daemon. */
+    private static final Pattern FOR_HOST = Pattern.compile("(?s)\\A(?!.*docker\\.sock).*docker(?:[- ]compose)? exec ");
+
+    /** A health check that fails before the setup, or a router of MongoDB, which opens its port only afterwards. */
+    private static final Pattern AWAITS_SETUP = Pattern.compile(
+            "(?m)^health .*(?:rs\\.status|isWritablePrimary|\\)\\.ismaster|cluster_state|ready=1)|--configdb");
+
+    private static final String PRIMARY = "(?i).*(?:master|primary|source|main).*";
+    private static final Pattern INSTRUCTIONS = Pattern.compile("(?i).*\\.(?:sh|bash|bat|ps1|py|js|sql|md)|Makefile");
+
+    private final Guess guess;
+    private final Lines lines;
+    private final List<Tier> clusters;
+    /** The clusters that no container seems to set up. */
+    private final List<Tier> open;
+
+    private final List<Clues> steps;
+
+    SetupDraft(Guess guess, Lines lines) {
+        this.guess = guess;
+        this.lines = lines;
+        this.clusters = guess.tiers().stream()
+                .filter(tier -> needsStep(tier) || (tier.isStore() && tier.containers() > 1))
+                .toList();
+        this.open = clusters.stream().filter(tier -> !isSetUp(tier)).toList();
+        this.steps = guess.setupSteps().stream()
+                .filter(step -> !step.says(FOR_HOST))
+                .filter(step -> open.isEmpty() || open.stream().anyMatch(tier -> mayConnect(step, tier)))
+                .toList();
+    }
+
+    /** Adds the product's usual command to a group. Half of a setup, such as shards without a router, is of no use. */
+    void addCommand(Tier tier) {
+        if (steps.isEmpty()
+                && open.contains(tier)
+                && open.stream().allMatch(one -> command(one).isPresent())) {
+            lines.comment("Guess: no container connects these servers, so this is the usual command for that.");
+            lines.block("once", command(tier).orElseThrow());
+        }
+    }
+
+    /** Adds what concerns the whole system. */
+    void write() {
+        boolean late = steps.isEmpty()
+                ? open.stream().allMatch(tier -> command(tier).isPresent()) && !open.isEmpty()
+                : steps.stream().anyMatch(step -> !step.service().needs().isEmpty());
+        clusters.stream()
+                .filter(tier -> late && tier.first().says(AWAITS_SETUP) && !has(tier.members.stream(), words(tier)))
+                .findFirst()
+                .ifPresent(
+                        tier -> lines.comment(
+                                "To do: a run starts the setup when all nodes are ready, but " + tier.name()
+                                        + " is ready only after the setup. Do the setup in a service without depends_on, or relax the health check."));
+        if (!open.isEmpty() && !steps.isEmpty()) {
+            lines.comment("Guess: the setup connects the servers, although init found no command for that.");
+        }
+        if (steps.size() == 1) {
+            lines.guessed("once", "{service: " + steps.get(0).name() + "}", "it sets up the running nodes and exits.");
+        } else if (!steps.isEmpty()) {
+            lines.comment("Guess: these services do the setup, and the load does not wait for them: "
+                    + steps.stream().map(Clues::name).collect(Collectors.joining(", ")) + ".");
+        } else if (!open.isEmpty()) {
+            open.stream().filter(tier -> command(tier).isEmpty()).findFirst().ifPresent(this::askForStep);
+        } else if (!clusters.isEmpty()) {
+            lines.comment("Guess: the containers form the cluster without your help. init cannot verify that."
+                    + " If you run a setup step by hand, add it as the setting once.");
+        }
+    }
+
+    /** A step that never mentions the servers does something else, such as creating keys. */
+    private static boolean mayConnect(Clues step, Tier tier) {
+        return tier.members.stream().anyMatch(member -> step.waitsFor(member) || member.isNamedIn(step.text()));
+    }
+
+    private static boolean needsStep(Tier tier) {
+        return tier.matches("setup-when");
+    }
+
+    /** What a command or a setting that connects the servers contains. */
+    private static List<String> words(Tier tier) {
+        List<String> joins = tier.words("joins-with");
+        return needsStep(tier) || joins.isEmpty() ? tier.words("set-up-with") : joins;
+    }
+
+    /** Whether the containers seem to connect the servers, or the servers are independent by design. */
+    private boolean isSetUp(Tier tier) {
+        if (has(guess.services().stream(), words(tier))) {
+            return true;
+        }
+        boolean coordinated = !tier.calls.isEmpty()
+                || (tier.setting("quorum").isPresent() && tier.words("calls").isEmpty());
+        boolean findPeers = tier.words("joins-with").isEmpty()
+                && (tier.relatesTo(tier, Clues::hasAddressOf)
+                        || tier.members.stream().anyMatch(one -> one.says(JOINS)));
+        return !needsStep(tier) && (coordinated || findPeers);
+    }
+
+    private static boolean has(Stream<Clues> services, List<String> words) {
+        return services.anyMatch(service -> !service.says(FOR_HOST) && has(service.text(), words));
+    }
+
+    static boolean has(String text, List<String> words) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        return words.stream().anyMatch(word -> lower.contains(word.toLowerCase(Locale.ROOT)));
+    }
+
+    /** The product's usual command. It runs in the first node, and addresses each member by its name. */
+    private Optional<String> command(Tier tier) {
+        List<String> addresses = tier.members.stream()
+                .flatMap(member -> PortGuess.of(member, tier, guess.tiers(), guess.services()).stream()
+                        .map(port -> member.name() + ":" + port.number()))
+                .toList();
+        if (addresses.size() != tier.containers() || tier.matches("once-unless")) {
+            return Optional.empty();
+        }
+        String command = tier.setting("once").orElse("").replace("$", "$$");
+        String cluster = tier.find("cluster-from").orElse("");
+        List<String> replicas = addresses.subList(1, addresses.size());
+        boolean fits = command.contains("{replicas}")
+                ? !needsStep(tier)
+                        && addresses.get(0).matches(PRIMARY)
+                        && replicas.stream().noneMatch(one -> one.matches(PRIMARY))
+                : needsStep(tier) && (!command.contains("{cluster}") || cluster.matches("[\\w.-]+"));
+        return Optional.of(command.replace("{addresses}", String.join(" ", addresses))
+                        .replace("{primary}", addresses.get(0))
+                        .replace("{replicas}", String.join(" ", replicas))
+                        .replace("{port}", addresses.get(0).replaceFirst(".*:", ""))
+                        .replace("{nodes}", String.valueOf(addresses.size()))
+                        .replace("{cluster}", cluster))
+                .filter(filled -> fits && !filled.isEmpty());
+    }
+
+    private void askForStep(Tier tier) {
+        String step = tier.setting("setup")
+                .filter(any -> needsStep(tier))
+                .orElse("add the setting once, with a command that connects the servers of " + tier.name() + ".");
+        lines.comment("To do: " + step + " init found no container that does this."
+                + instructions(tier)
+                        .map(file -> " See " + file + ", which a run does not execute.")
+                        .orElse(""));
+    }
+
+    /** The project's script or README that has the step. */
+    private static Optional<Path> instructions(Tier tier) {
+        Path project = tier.first().service().at().project().path(".");
+        return Code.files(List.of(project), List.of(), INSTRUCTIONS).stream()
+                .filter(file -> has(ConfigFiles.read(file), words(tier)))
+                .min(Comparator.comparing(file ->
+                        file.toString().endsWith(".sh") ? 0 : file.toString().endsWith(".md") ? 1 : 2))
+                .map(project::relativize);
+    }
+}
