@@ -53,6 +53,10 @@ public final class Section {
         String toDo = problems.stream()
                 .map(problem -> "  # To do: " + problem.replace(file.project().path(".") + "/", "./") + "\n")
                 .collect(Collectors.joining());
+        if (toDo.contains(" not found: ")) {
+            toDo +=
+                    "  # Guess: all settings below, because files are missing. Supply them, delete this section and run init again.\n";
+        }
         String added =
                 ComposeFile.SECTION + ":\n" + toDo + Draft.of(file.services().values(), file.top(), written, before);
         String lineBreak = before.contains("\r\n") ? "\r\n" : "\n";

@@ -165,9 +165,13 @@ class InitRulesTest {
         Galera without a bootstrap | g: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g'} | # To do: make one server bootstrap
         Galera with a bootstrap | g1: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g2 --wsrep-new-cluster'}, \
           g2: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g1'} | quorum: majority # Fill in the settings
+        a script that the entry point skips | m: {image: mongo, entrypoint: mongod --replSet rs, \
+          volumes: ['./setup.js:/docker-entrypoint-initdb.d/a.js']} | no container connects these servers
+        a name in camel case | backendOne: {image: a/b, expose: [80]}, db: {image: redis} | calls: [db]
+        a version after Scala's | k: {image: 'a/kafka:2.12-3.4.0'} | host names. client: kafka
         an old version | k: {image: 'confluentinc/cp-kafka:5.0.0'} | # To do: use a newer image
         a missing file | r: {image: redis, volumes: ['./r.conf:/r.conf'], env_file: r.env} \
-          | path not found: ./r.conf # To do: services.r.env_file: file not found: ./r.env nodes: [r]
+          | path not found: ./r.conf # To do: services.r.env_file: file not found: ./r.env # Guess: all settings
         a pooler for each server | pool-master: {image: pgbouncer, environment: [POSTGRESQL_USERNAME=me, POSTGRESQL_PASSWORD=pw]}, \
           pool-slave: {image: pgbouncer}, db: {image: postgres} | entry: pool-master
         a pooler's login | p: {image: pgbouncer, environment: [POSTGRESQL_USERNAME=me, POSTGRESQL_PASSWORD=pw]}, db: {image: postgres} \

@@ -124,6 +124,7 @@ record Calls(List<Tier> all, List<Clues> services) {
     /** The address of a database may be in a form that is not recognized, but the program then names the product. */
     private void completeApplication(Tier tier, List<Tier> unused) {
         String code = tier.first().code().toLowerCase(Locale.ROOT);
+        String program = tier.first().program().toLowerCase(Locale.ROOT);
         boolean only = all.stream()
                         .filter(other -> !other.mayBeStore() && !other.isBalancer())
                         .count()
@@ -135,7 +136,7 @@ record Calls(List<Tier> all, List<Clues> services) {
                                         called.isStore() && (code.isEmpty() || called.product.equals(store.product))))
                 .filter(store -> code.isEmpty()
                         ? only && unused.size() == 1 && Product.isOwnProgram(tier.first())
-                        : code.contains(store.product.map(Product::word).orElse(store.name())))
+                        : program.contains(store.product.map(Product::word).orElse(store.name())))
                 .forEach(tier::assumeCall);
     }
 }

@@ -38,10 +38,12 @@ final class ConfigFiles {
     static List<Path> of(Setting service, Setting builder, Setting top, String command) {
         List<Path> files = new ArrayList<>();
         List<Path> scripts = new ArrayList<>();
+        // Only the image's own entry point runs the scripts in docker-entrypoint-initdb.d.
+        boolean runsInitdb = service.get("entrypoint").isEmpty() || command.contains("entrypoint");
         for (MountPoint mount : mounts(service, new Volumes(top, List.of())::mounted)) {
             boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql)")
                     && !command.contains(mount.target().replaceFirst(".*/", ""));
-            if (mount.kind().equals("bind")) {
+            if (mount.kind().equals("bind") && (runsInitdb || !mount.target().contains("initdb"))) {
                 (idle ? scripts : files).add(mount.path());
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
                 String names =

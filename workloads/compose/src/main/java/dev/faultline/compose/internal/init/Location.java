@@ -55,7 +55,7 @@ record Location(String host, String pattern, String from, String to, String targ
     }
 
     private static Stream<Location> nginx(String server, String all) {
-        String host = group("server_name (?:localhost |_ )*(?!localhost\\b)([a-z][\\w.-]*)", server)
+        String host = group("(?<!\\$)server_name (?:localhost |_ )*(?!localhost\\b)([a-z][\\w.-]*)", server)
                 .orElse("");
         if (server.contains("fastcgi_pass") && !server.contains("proxy_pass")) {
             return Stream.of(prefix(host, "/", false, ANY));

@@ -159,7 +159,9 @@ record Product(String word, Map<String, String> settings) {
     }
 
     static boolean isNamedLikeApplication(Clues service) {
-        return APPLICATION.matcher(service.name().toLowerCase(Locale.ROOT)).find();
+        return APPLICATION
+                .matcher(service.name().replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT))
+                .find();
     }
 
     /** One image can hold several products, so the service's name can overrule the image, unless that is a balancer. */
