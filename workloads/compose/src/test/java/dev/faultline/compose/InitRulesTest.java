@@ -169,6 +169,10 @@ class InitRulesTest {
           volumes: ['./setup.js:/docker-entrypoint-initdb.d/a.js']} | no container connects these servers
         a name in camel case | backendOne: {image: a/b, expose: [80]}, db: {image: redis} | calls: [db]
         a version after Scala's | k: {image: 'a/kafka:2.12-3.4.0'} | host names. client: kafka
+        a login behind a balancer | lb: {image: haproxy, depends_on: [p]}, p: {image: proxysql, volumes: ['./p.cnf:/p.cnf']}, db: {image: mysql} \
+          | user=me&
+        a balancer for monitoring | c: {image: caddy, volumes: ['./Caddyfile:/Caddyfile']}, grafana: {image: grafana}, r: {image: redis} \
+          | without faults: c, grafana. nodes: [r]
         an old version | k: {image: 'confluentinc/cp-kafka:5.0.0'} | # To do: use a newer image
         a missing file | r: {image: redis, volumes: ['./r.conf:/r.conf'], env_file: r.env} \
           | path not found: ./r.conf # To do: services.r.env_file: file not found: ./r.env # Guess: all settings
@@ -196,6 +200,7 @@ class InitRulesTest {
                 "n.conf",
                 "cluster {\nauthorization {user: peer, password: no}\n}\nauthorization {user: me, password: pw}\n");
         write("README.md", "docker build -t by-hand db\n");
+        write("Caddyfile", ":80 {\nreverse_proxy grafana:3000\n}\n");
         write("join.sh", "docker exec q2 rabbitmqctl join_cluster rabbit@q1\n");
         write("setup/Dockerfile", "FROM mongo\nCOPY run.sh rs.js ./\nCMD ./run.sh\n");
         write("setup/run.sh", "mongosh m rs.js\n");

@@ -56,7 +56,16 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && ((isLikelyTool(service) && !isServer(service))
                         || isScript(service)
                         || isChore(service)
-                        || isAddOn(service));
+                        || isAddOn(service)
+                        || servesOnlyTools(service));
+    }
+
+    /** A balancer in front of consoles or monitoring. */
+    private boolean servesOnlyTools(Clues balancer) {
+        List<Clues> targets = services.stream()
+                .filter(other -> !other.equals(balancer) && Routes.forwardsTo(balancer, other))
+                .toList();
+        return !targets.isEmpty() && targets.stream().allMatch(target -> isCalled(target, TOOL));
     }
 
     /** A front end runs in the browser, so it neither needs the other services nor shows their outages. */

@@ -44,12 +44,14 @@ final class ConfigFiles {
             boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql)")
                     && !command.contains(mount.target().replaceFirst(".*/", ""));
             if (mount.kind().equals("bind") && (runsInitdb || !mount.target().contains("initdb"))) {
-                (idle ? scripts : files).add(mount.path());
+                if (!idle) {
+                    files.add(mount.path());
+                }
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
                 String names =
                         mount.target().contains("initdb") ? SCRIPT : configures ? SETTINGS + "|.*\\.json" : CONFIG;
                 files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names));
-                scripts.addAll(inDirectory(mount.path(), 2, SCRIPT));
+                scripts.addAll(scripts(mount.path()));
             }
         }
         configs(service, top)
@@ -61,8 +63,7 @@ final class ConfigFiles {
                         .copied()
                         .flatMap(source -> resolve(folder, source.replaceFirst("/?[^/]*\\*.*", "")).stream()))
                 .forEach(source -> {
-                    scripts.addAll(
-                            source.toString().matches(SCRIPT) ? List.of(source) : inDirectory(source, 2, SCRIPT));
+                    scripts.addAll(scripts(source));
                     // A copy of the whole project has the other services' files too.
                     if (!project.startsWith(source.toAbsolutePath())) {
                         files.addAll(copied(source));
@@ -79,6 +80,15 @@ final class ConfigFiles {
                 .toList()
                 .forEach(script -> addExecuted(scripts, read(script), files));
         return files.stream().distinct().toList();
+    }
+
+    /** The top level is listed on its own, because a subdirectory may be unreadable or large. */
+    private static List<Path> scripts(Path path) {
+        return path.toString().matches(SCRIPT)
+                ? List.of(path)
+                : Stream.of(1, 2)
+                        .flatMap(depth -> inDirectory(path, depth, SCRIPT).stream())
+                        .toList();
     }
 
     /** Adds the scripts that the text names, and those that they name. The programs of Node.js are not configuration. */

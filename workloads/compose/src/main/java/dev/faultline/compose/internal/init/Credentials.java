@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The user, password and database that a service gets through its variables.
  *
  * @param tier the servers; their product may name the variables for a client whose URL takes no login
- * @param entry the tier that clients connect to; a balancer may have users and databases of its own
+ * @param entry the tier that clients log in to; a balancer may have users and databases of its own
  * @param inline the variables whose values are in the Compose file, as they are written there
  * @param given all variables of its containers, including those from env files
  */

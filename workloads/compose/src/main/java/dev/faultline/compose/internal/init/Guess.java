@@ -134,6 +134,14 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 .orElse(entry());
     }
 
+    /** The first balancer with users of its own, or else the entry. */
+    Tier login() {
+        return entry().reach().stream()
+                .filter(tier -> tier.isBalancer() && tier.matches("user-from"))
+                .findFirst()
+                .orElse(entry());
+    }
+
     /** The services that run without faults. */
     List<Clues> others() {
         return services.stream().filter(service -> !isNode(service)).toList();
