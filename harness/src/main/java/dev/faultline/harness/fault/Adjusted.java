@@ -121,6 +121,11 @@ record Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold, List<
     }
 
     @Override
+    public boolean byDefault() {
+        return whole.byDefault();
+    }
+
+    @Override
     public boolean safeOnHosts() {
         return whole.safeOnHosts();
     }
