@@ -70,8 +70,8 @@ public final class FaultProcess {
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin);
         this.triggers = new Triggers(field, plan, origin, active::faults);
-        this.records =
-                new FaultRecords(folder, field.system().topology(field.cluster().names()), plan, watch, origin);
+        this.records = new FaultRecords(
+                folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
         this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records);
         this.healer = new Healer(
                 clock, plan.patience(), Faults.names(plugIns), watch, recoveryWatch, active, triggers, records);

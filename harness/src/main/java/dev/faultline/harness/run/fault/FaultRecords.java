@@ -25,6 +25,7 @@ final class FaultRecords {
     private final ExecutedSchedule executed;
     private final Watch watch;
     private final long origin;
+    private final boolean realTime;
     private final List<FaultWindow> windows = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final Map<String, List<Integer>> variantsLeftOut;
@@ -35,12 +36,13 @@ final class FaultRecords {
 
     private @Nullable Recovery recovery;
 
-    FaultRecords(RunFolder folder, Topology topology, FaultPlan plan, Watch watch, long origin) {
+    FaultRecords(RunFolder folder, Topology topology, FaultPlan plan, Watch watch, long origin, boolean realTime) {
         this.variantsLeftOut = new ConcurrentSkipListMap<>(plan.variants());
         this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
         this.executed = new ExecutedSchedule(folder, topology);
         this.watch = watch;
         this.origin = origin;
+        this.realTime = realTime;
         save();
     }
 
@@ -58,7 +60,7 @@ final class FaultRecords {
         Firing firing = window.firing;
         long start = firing == null ? window.injectStart : firing.frozenAt().orElse(window.injectStart);
         window.index = executed.begins(window.fault, start, window.planned.hold());
-        save();
+        saveOnRealTime();
     }
 
     /** Notes the end of a fault's hold. It writes nothing, so a file that cannot be written does not prevent the heal. */
@@ -87,14 +89,23 @@ final class FaultRecords {
      */
     void saveAfterStep(boolean ending) {
         try {
-            save();
             if (ending) {
+                save();
                 file.finish();
                 executed.finish();
+            } else {
+                saveOnRealTime();
             }
         } catch (RuntimeException e) {
             LOG.error("the fault records could not be saved", e);
             fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A simulation saves only at its end. It would spend much of its time on the files, and its seed reproduces them. */
+    private void saveOnRealTime() {
+        if (realTime) {
+            save();
         }
     }
 
