@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -91,23 +90,6 @@ class KubernetesApiFaultsIT {
         assertThat(proof(run, 0).summary()).contains("the SAME image");
         assertThat(proof(run, 1).proved()).as(run.output()).isTrue();
         assertThat(run.verdict().verdict()).isEqualTo("unknown");
-    }
-
-    @Test
-    void network_faults_reach_a_pod_that_has_a_new_address() throws Exception {
-        Harness run = run(ETCD, "--time-limit=45 --safety-only", """
-                {"atMillis": 2000, "holdMillis": 1000, "kind": "pod-delete", "targets": ["n1"]},
-                {"atMillis": 30000, "holdMillis": 5000, "kind": "partition", "shape": "one", "targets": ["n1"],
-                 "sides": [["n1"], ["n2", "n3"]]}""");
-
-        assertThat(run.exitCode()).as(run.output()).isZero();
-        Map<?, ?> pods = (Map<?, ?>) proof(run, 0).measurements().get("n1");
-        assertThat(address(pods.get("newPod"))).isNotEqualTo(address(pods.get("oldPod")));
-        assertThat(proof(run, 1).proved()).isTrue();
-    }
-
-    private static String address(Object pod) {
-        return pod.toString().replaceFirst(".* at (\\S+) on .*", "$1");
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.KubernetesSystem;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three etcd pods on a local Kubernetes cluster of one node. */
@@ -71,40 +72,49 @@ class KubernetesIT {
         assertThat(run.output()).contains("not linearizable");
     }
 
-    /** Attaching refuses the kinds that its last row leaves out. */
     @Nightly
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        MANIFESTS | partition,loss,connection,partition+kill
-        MANIFESTS | slow,clock,pause,kill,restart
-        MANIFESTS | pod-delete,pod-evict,pod-scale,rollout-restart,rollout-upgrade,node-drain
-        CHART     | partition,loss,connection,partition+kill
-        CHART     | slow,clock,pause,kill,restart
-        CHART     | pod-delete,pod-evict,pod-scale,rollout-restart,rollout-upgrade,node-drain
-        ATTACHED  | partition,loss,connection,partition+kill
-        ATTACHED  | slow,clock,pause,kill,restart
-        ATTACHED  | pod-delete,pod-evict,rollout-restart
-        """)
-    void every_shape_is_proved_and_the_reads_are_linearizable(Source source, String kinds) throws Exception {
-        // The tools image has etcd too.
-        String upgrade = kinds.contains("upgrade") ? " --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE : "";
+    @EnumSource
+    void every_shape_is_proved_and_the_reads_are_linearizable(Source source) throws Exception {
+        boolean attached = source == Source.ATTACHED;
+        String kinds =
+                "partition,slow,loss,connection,kill,pause,restart,clock,pressure,pod-delete,pod-evict,rollout-restart"
+                        + ",compact,defragment,move-leader,snapshot"
+                        + (attached ? "" : ",disk,pod-scale,rollout-upgrade");
+        // A run that attaches has pressure only if it is named. The tools image has etcd too.
+        String options = attached ? " --faults " + kinds : " --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE;
 
-        Harness run = KUBERNETES.run(
-                results, 0, "faults " + system(source) + " --faults " + kinds + upgrade + " --rate 20 --seed 1");
+        // With less load, etcd may never reach the limit of pressure:cpu.
+        proveEveryShape(kinds, system(source) + options + " --rate 60");
+    }
+
+    @Test
+    @Nightly
+    void the_kinds_that_must_be_named_are_proved_too() throws Exception {
+        String kinds = "partition+kill,node-drain";
+
+        proveEveryShape(kinds, system(Source.MANIFESTS) + " --faults " + kinds + " --rate 20");
+    }
+
+    private void proveEveryShape(String kinds, String options) throws Exception {
+        SystemUnderTest etcd = KubernetesSystem.of(RunningEtcd.EXAMPLE.toString())
+                .kubeconfig(KUBERNETES.cluster().kubeconfig())
+                .context(KUBERNETES.cluster().context())
+                .build();
+        List<String> onceForEachShape = Stream.of(kinds.split(",", -1))
+                .flatMap(kind -> Faults.named(kind, etcd).shapes().stream()
+                        .flatMap(List::stream)
+                        .filter(shape ->
+                                !List.of("slow-start", "flip", "truncate").contains(shape))
+                        .map(shape -> kind))
+                .toList();
+
+        Harness run = KUBERNETES.run(results, 0, "faults " + options + " --seed 1");
 
         assertThat(run.verdict().verdict()).isEqualTo("valid");
         assertThat(run.faults().faults())
                 .extracting(fault -> fault.kind())
-                .containsExactlyElementsOf(onceForEachShape(kinds));
-    }
-
-    private static List<String> onceForEachShape(String kinds) {
-        return Stream.of(kinds.split(",", -1))
-                .flatMap(kind -> Faults.named(kind).shapes().stream()
-                        .flatMap(List::stream)
-                        .filter(shape -> !shape.equals("slow-start"))
-                        .map(shape -> kind))
-                .toList();
+                .containsExactlyInAnyOrderElementsOf(onceForEachShape);
     }
 
     @Test

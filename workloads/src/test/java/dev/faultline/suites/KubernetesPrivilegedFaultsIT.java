@@ -23,7 +23,7 @@ class KubernetesPrivilegedFaultsIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
 
-    private static final Path ETCD = TestKubernetes.EXAMPLES.resolve("etcd");
+    private static final String ETCD = " --seed=1 --system=" + RunningEtcd.EXAMPLE;
 
     @RegisterExtension
     final RunningEtcd running = new RunningEtcd(KUBERNETES);
@@ -31,15 +31,9 @@ class KubernetesPrivilegedFaultsIT {
     @TempDir
     Path directory;
 
-    private String etcdWithData() throws IOException {
-        String settings = Files.readString(ETCD.resolve("faultline.yaml")) + "data: /data\n";
-        return " --seed=1 --system=" + ETCD + " --settings="
-                + Files.writeString(directory.resolve("settings.yaml"), settings);
-    }
-
     @Test
     void every_shape_is_proved_and_no_mount_stays_on_the_node() throws Exception {
-        Harness run = KUBERNETES.run(directory, 0, "faults --faults=pressure,disk" + etcdWithData());
+        Harness run = KUBERNETES.run(directory, 0, "faults --faults=pressure,disk" + ETCD);
 
         assertThat(run.faults().faults())
                 .extracting(FaultsRecord.Window::shape)
@@ -53,8 +47,8 @@ class KubernetesPrivilegedFaultsIT {
     /** If the successors found older files than their predecessors had written, the set would lose elements. */
     @Test
     void replaced_pods_keep_their_data_and_get_a_disk_again() throws Exception {
-        Harness run = KUBERNETES.run(
-                directory, 0, "run --workload=set --rate=30 --time-limit=55" + etcdWithData() + schedule("""
+        Harness run =
+                KUBERNETES.run(directory, 0, "run --workload=set --rate=30 --time-limit=55" + ETCD + schedule("""
             {"atMillis": 5000, "holdMillis": 1000, "kind": "pod-delete", "targets": ["n1", "n2", "n3"]},
             {"atMillis": 40000, "holdMillis": 4000, "kind": "disk", "shape": "slow", "amount": 20, "seed": 1, "targets": ["n1"]}"""));
 
@@ -63,8 +57,8 @@ class KubernetesPrivilegedFaultsIT {
 
     @Test
     void writes_are_lost_if_every_disk_ignores_fsync() throws Exception {
-        Harness run = KUBERNETES.run(
-                directory, 1, "run --workload=set --rate=30 --time-limit=30" + etcdWithData() + schedule("""
+        Harness run =
+                KUBERNETES.run(directory, 1, "run --workload=set --rate=30 --time-limit=30" + ETCD + schedule("""
             {"atMillis": 5000, "holdMillis": 4000, "kind": "disk", "shape": "lie", "amount": 0, "seed": 1, "targets": ["n1", "n2", "n3"]}"""));
 
         assertThat(run.output()).contains("were lost");
@@ -97,7 +91,7 @@ class KubernetesPrivilegedFaultsIT {
     @Test
     void damage_to_files_is_refused_by_name() throws Exception {
         assertThat(KUBERNETES
-                        .run(directory, 254, "run --faults=disk:flip" + etcdWithData())
+                        .run(directory, 254, "run --faults=disk:flip" + ETCD)
                         .output())
                 .contains("disk:flip", "damaged data");
     }

@@ -111,6 +111,19 @@ class KubernetesSafetyIT {
     }
 
     @Test
+    void faults_leaves_out_pressure_when_it_attaches() throws Exception {
+        Harness run = start("faults " + etcd.options(startEtcd(RunningEtcd.OPT_IN)));
+
+        await().atMost(PATIENCE).pollInterval(PACE).until(() -> run.output().contains("without pressure"));
+
+        assertThat(run.output().lines().filter(line -> line.startsWith("Faultline ")))
+                .singleElement()
+                .asString()
+                .contains("partition")
+                .doesNotContain("pressure");
+    }
+
+    @Test
     void the_printed_role_suffices_once_the_namespace_has_opted_in() throws Exception {
         Kubectl tester = startEtcd("team=storage");
         assertRefused(attach(tester, "--faults=pod-delete"), "has not opted in");

@@ -28,6 +28,11 @@ public record Claim(String resource, boolean shared) {
         return of(nodes.stream().map(node -> "the client connections of " + node), false);
     }
 
+    /** The hosts of these nodes: alone for a fault that replaces them, and shared for one whose proof would not survive that. */
+    public static Set<Claim> hosts(Collection<String> nodes, boolean shared) {
+        return of(nodes.stream().map(node -> "the host of " + node), shared);
+    }
+
     /** These directed links. */
     public static Set<Claim> links(Collection<Link> links) {
         return of(links.stream().map(Claim::name), false);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What is measured on a network of nodes that each have a probe beside their proxies: between nodes, and from this machine as a client. */
@@ -25,13 +26,37 @@ abstract class ProbedNetwork implements Network {
     private final Clock clock;
     private final DelayExchange clients;
 
+    /** By node whose host was replaced, the moment from which the new host's probe counts. */
+    private final Map<String, Long> countsFrom = new ConcurrentHashMap<>();
+
     ProbedNetwork(Clock clock) {
         this.clock = clock;
         this.clients = new DelayExchange(clock);
     }
 
+    /** What the probes of these nodes had counted is gone with their old hosts, so their peers' counts must not be compared with it. */
+    void countFromNow(Set<String> names) {
+        names.forEach(name -> countsFrom.put(name, clock.nanos()));
+    }
+
     @Override
     public Traffic traffic(long fromNanos, long toNanos) {
+        Map<Link, Traffic.Count> links = new HashMap<>(counted(fromNanos, toNanos));
+        countsFrom.entrySet().stream()
+                .filter(start -> start.getValue() > fromNanos)
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(start -> {
+                    Map<Link, Traffic.Count> later =
+                            start.getValue() < toNanos ? counted(start.getValue(), toNanos) : Map.of();
+                    links.replaceAll((link, count) ->
+                            link.from().equals(start.getKey()) || link.to().equals(start.getKey())
+                                    ? later.getOrDefault(link, new Traffic.Count(0, 0))
+                                    : count);
+                });
+        return new Traffic(links);
+    }
+
+    private Map<Link, Traffic.Count> counted(long fromNanos, long toNanos) {
         List<Map<String, Traffic.Count>> counts =
                 AllAtOnce.map(nodes, node -> node.probe(probe -> probe.counts(fromNanos, toNanos)));
         Map<Link, Traffic.Count> links = new HashMap<>();
@@ -43,7 +68,7 @@ abstract class ProbedNetwork implements Network {
                 links.merge(new Link(there, here), new Traffic.Count(0, count.arrived()), Traffic.Count::plus);
             });
         }
-        return new Traffic(links);
+        return links;
     }
 
     @Override

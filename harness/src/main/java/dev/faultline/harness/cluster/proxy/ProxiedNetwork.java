@@ -59,6 +59,8 @@ public final class ProxiedNetwork extends ProbedNetwork
     private static final List<String> ALL_PACKETS = List.of("");
 
     private final Function<Node, ProxiedNode> proxied;
+    private final AppliedFaults<Link> onLinks = new AppliedFaults<>();
+    private final AppliedFaults<String> onClients = new AppliedFaults<>();
     private volatile Detours detours = Detours.NONE;
 
     private ProxiedNetwork(Function<Node, ProxiedNode> proxied, Clock clock) {
@@ -119,25 +121,42 @@ public final class ProxiedNetwork extends ProbedNetwork
     }
 
     /**
-     * Replaces the nodes of these names by new hosts, which have other addresses. The faults that are active at the other nodes
-     * then apply to the new addresses. Fingerprints change.
+     * The first of three steps that replace the hosts of some nodes. It points the proxies and the active faults of the other nodes at
+     * the new addresses, which are given by node. Fingerprints change.
      */
+    public synchronized void move(Map<String, String> addresses) {
+        AllAtOnce.each(
+                nodes.stream()
+                        .filter(node -> !addresses.containsKey(node.name()))
+                        .toList(),
+                node -> node.movePeers(addresses));
+    }
+
+    /** The second step sets up rules, proxies and probes on the new hosts. Unlike the other two, it cannot be repeated. */
     public synchronized void replace(List<Node> successors) {
-        Map<String, Node> byOldAddress = new HashMap<>();
-        successors.forEach(successor -> byOldAddress.put(node(successor.name()).address(), successor));
-        List<ProxiedNode> others = new ArrayList<>(nodes);
         List<ProxiedNode> fresh = successors.stream().map(proxied).toList();
-        for (ProxiedNode successor : fresh) {
-            others.remove(node(successor.name()));
-            nodes.set(nodes.indexOf(node(successor.name())), successor);
-        }
-        AllAtOnce.each(others, node -> node.movePeers(byOldAddress));
+        fresh.forEach(successor -> nodes.set(nodes.indexOf(node(successor.name())), successor));
         AllAtOnce.each(
                 fresh,
                 node -> node.install(nodes.stream()
                         .filter(peer -> peer != node)
                         .map(ProxiedNode::node)
                         .toList()));
+    }
+
+    /** The third step applies the active faults to the new hosts. The datagrams of these nodes count only from then on. */
+    public synchronized void resumeFaults(Set<String> names) {
+        onLinks.applyAgain(link -> names.contains(link.from()) || names.contains(link.to()));
+        onClients.applyAgain(names::contains);
+        countFromNow(names);
+    }
+
+    /** Whether the node has its own rule for each of these cut links that ends there. A link is also silent with one end's rule. */
+    public boolean hasRules(String name, Set<Link> cut) {
+        return node(name).chains().drops().keySet().stream()
+                .map(drop -> new Rules.Drop(drop.outgoing(), drop.peer()))
+                .collect(Collectors.toSet())
+                .containsAll(drops(cut, ALL_PACKETS).getOrDefault(name, Set.of()));
     }
 
     /** Resets the connections between nodes that are older than the proxies, so that the system opens them again. */
@@ -172,23 +191,25 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void cut(Set<Link> links) {
-        atBothEnds(links, ALL_PACKETS, ProxiedNode::cut);
+        onLinks.apply("cut", links, some -> atBothEnds(some, ALL_PACKETS, ProxiedNode::cut));
         detours.cut(links);
     }
 
     @Override
     public void mend(Set<Link> links) {
+        onLinks.forget("cut", links);
         atBothEnds(links, ALL_PACKETS, ProxiedNode::mend);
         detours.mend(links);
     }
 
     @Override
     public void block(Set<Link> links, int port) {
-        atBothEnds(links, Rules.Drop.port(port), ProxiedNode::cut);
+        onLinks.apply("block " + port, links, some -> atBothEnds(some, Rules.Drop.port(port), ProxiedNode::cut));
     }
 
     @Override
     public void unblock(Set<Link> links, int port) {
+        onLinks.forget("block " + port, links);
         atBothEnds(links, Rules.Drop.port(port), ProxiedNode::mend);
     }
 
@@ -199,11 +220,12 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void lose(Set<Link> links, double probability) {
-        atReceivers(links, (node, peers) -> node.lose(peers, probability));
+        onLinks.apply("lose", links, some -> atReceivers(some, (node, peers) -> node.lose(peers, probability)));
     }
 
     @Override
     public void unlose(Set<Link> links) {
+        onLinks.forget("lose", links);
         atReceivers(links, ProxiedNode::unlose);
     }
 
@@ -238,11 +260,13 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void slow(Set<Link> links, Duration latency, Duration jitter) {
-        onProxiesOfBothEnds(links, (node, peer, direction) -> node.slowTowards(peer, direction, latency, jitter));
+        ProxyChange change = (node, peer, direction) -> node.slowTowards(peer, direction, latency, jitter);
+        onLinks.apply("slow", links, some -> onProxiesOfBothEnds(some, change));
     }
 
     @Override
     public void unslow(Set<Link> links) {
+        onLinks.forget("slow", links);
         onProxiesOfBothEnds(links, ProxiedNode::unslowTowards);
     }
 
@@ -263,11 +287,15 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void slowClients(Set<String> names, Duration latency, Duration jitter) {
-        onProxiesOfClients(names, (node, direction) -> node.slowClients(direction, latency, jitter));
+        onClients.apply(
+                "slow",
+                names,
+                some -> onProxiesOfClients(some, (node, direction) -> node.slowClients(direction, latency, jitter)));
     }
 
     @Override
     public void unslowClients(Set<String> names) {
+        onClients.forget("slow", names);
         onProxiesOfClients(names, ProxiedNode::unslowClients);
     }
 
@@ -283,27 +311,30 @@ public final class ProxiedNetwork extends ProbedNetwork
         if (how instanceof Impairment.Reset) {
             AllAtOnce.each(endsOf(links), node -> node.resetTowards(peersOf(node, links)));
         }
-        onProxiesOfBothEnds(links, (node, peer, direction) -> node.impairTowards(peer, direction, how));
+        ProxyChange change = (node, peer, direction) -> node.impairTowards(peer, direction, how);
+        onLinks.apply("impair", links, some -> onProxiesOfBothEnds(some, change));
     }
 
     @Override
     public void unimpair(Set<Link> links) {
+        onLinks.forget("impair", links);
         onProxiesOfBothEnds(links, ProxiedNode::unimpairTowards);
     }
 
     @Override
     public void impairClients(Set<String> names, Impairment how) {
-        AllAtOnce.each(named(names), node -> {
-            if (how instanceof Impairment.Reset) {
-                node.resetClients();
-            }
-            node.impairClients(UPSTREAM, how);
-            node.impairClients(DOWNSTREAM, how);
-        });
+        if (how instanceof Impairment.Reset) {
+            AllAtOnce.each(named(names), ProxiedNode::resetClients);
+        }
+        onClients.apply(
+                "impair",
+                names,
+                some -> onProxiesOfClients(some, (node, direction) -> node.impairClients(direction, how)));
     }
 
     @Override
     public void unimpairClients(Set<String> names) {
+        onClients.forget("impair", names);
         onProxiesOfClients(names, ProxiedNode::unimpairClients);
     }
 
@@ -314,6 +345,8 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void healAll() {
+        onLinks.forgetAll();
+        onClients.forgetAll();
         AllAtOnce.each(nodes, ProxiedNode::heal);
         detours.mendAll();
     }

@@ -15,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +111,12 @@ final class ProxiedNode {
         });
     }
 
-    /** Points the proxies, the probe and the active faults at the hosts that have replaced some peers. */
-    synchronized void movePeers(Map<String, Node> byOldAddress) {
-        UnaryOperator<String> moved = address ->
-                byOldAddress.containsKey(address) ? byOldAddress.get(address).address() : address;
+    /** Points the proxies, the probe and the active faults at the new addresses of some peers, which are given by peer. */
+    synchronized void movePeers(Map<String, String> addresses) {
+        Map<String, String> byOldAddress = new HashMap<>();
+        addresses.forEach(
+                (peer, address) -> byOldAddress.put(plan.toPeer(peer).get(0).address(), address));
+        UnaryOperator<String> moved = address -> byOldAddress.getOrDefault(address, address);
         Chains old = chains();
         List<Rules.Drop> drops = old.drops().keySet().stream()
                 .filter(drop -> byOldAddress.containsKey(drop.peer()))
@@ -127,15 +130,15 @@ final class ProxiedNode {
         restore(Rules.losses(old.losses().stream()
                 .map(loss -> new Rules.Loss(moved.apply(loss.peer()), loss.probability()))
                 .toList()));
-        whileUnreachable(byOldAddress.keySet(), () -> byOldAddress.values().forEach(this::follow));
+        whileUnreachable(byOldAddress.keySet(), () -> addresses.forEach(this::follow));
         restore(Rules.onlyRedirects(plan.specs(), gateway));
     }
 
-    private void follow(Node peer) {
-        plan.movePeer(peer.name(), peer.address());
-        plan.toPeer(peer.name()).forEach(spec -> proxies.reroute(spec.name(), spec.address() + ":" + spec.port()));
+    private void follow(String peer, String address) {
+        plan.movePeer(peer, address);
+        plan.toPeer(peer).forEach(spec -> proxies.reroute(spec.name(), spec.address() + ":" + spec.port()));
         onNode(() -> {
-            probe.addPeer(peer.address());
+            probe.addPeer(address);
             return peer;
         });
     }

@@ -6,6 +6,8 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -58,9 +60,13 @@ interface BrokenConnections extends Fault {
         return reach().fields(Map.of());
     }
 
+    /** The proof holds connections open from before the fault until after it. */
     @Override
     default Set<Claim> claims() {
-        return reach().claims();
+        Set<Claim> claims = new LinkedHashSet<>(reach().claims());
+        claims.addAll(Claim.hosts(targets(), true));
+        links().forEach(link -> claims.addAll(Claim.hosts(List.of(link.from(), link.to()), true)));
+        return claims;
     }
 
     @Override

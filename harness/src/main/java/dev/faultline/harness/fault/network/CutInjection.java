@@ -88,7 +88,7 @@ final class CutInjection implements Injection {
     @Override
     public void observe() {
         dropped = network.dropped(cut.links());
-        detours = DetourProof.take(field, cut.links(), stood);
+        detours = DetourProof.take(field, cut.links());
         healing = field.clock().nanos();
     }
 

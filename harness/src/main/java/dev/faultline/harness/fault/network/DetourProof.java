@@ -12,13 +12,13 @@ record DetourProof(Optional<Detours.Finding> finding) {
     static final DetourProof NONE = new DetourProof(Optional.empty());
 
     /** Must be taken while the filter is active. */
-    static DetourProof take(Field field, Set<Link> links, long sinceNanos) {
-        return new DetourProof(Detours.of(field.cluster().network()).examine(links, sinceNanos));
+    static DetourProof take(Field field, Set<Link> links) {
+        return new DetourProof(Detours.of(field.cluster().network()).examine(links));
     }
 
     /** As {@link #take}, for a filter that has rules only at the receiver of each link. */
-    static DetourProof takeAtReceivers(Field field, Set<Link> links, long sinceNanos) {
-        return new DetourProof(Detours.of(field.cluster().network()).examineAtReceivers(links, sinceNanos));
+    static DetourProof takeAtReceivers(Field field, Set<Link> links) {
+        return new DetourProof(Detours.of(field.cluster().network()).examineAtReceivers(links));
     }
 
     Evidence addTo(Evidence direct) {

@@ -59,7 +59,7 @@ final class LossInjection implements Injection {
 
     @Override
     public void observe() {
-        detours = DetourProof.takeAtReceivers(field, loss.links(), stood);
+        detours = DetourProof.takeAtReceivers(field, loss.links());
         healing = field.clock().nanos();
     }
 

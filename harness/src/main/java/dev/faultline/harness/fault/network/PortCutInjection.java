@@ -59,7 +59,7 @@ final class PortCutInjection implements Injection {
                 .mapToLong(port -> responding(port, TO_RESPOND))
                 .sum();
         dropped = firewall.dropped(fault.links(), fault.port());
-        detours = DetourProof.take(field, fault.links(), from);
+        detours = DetourProof.take(field, fault.links());
         to = field.clock().nanos();
     }
 

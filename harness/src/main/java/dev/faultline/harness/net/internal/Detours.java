@@ -37,14 +37,14 @@ public interface Detours {
 
     default void mendAll() {}
 
-    /** Examines the links of a packet filter that has been active since that moment. Empty if they have no detours. */
-    default Optional<Finding> examine(Set<Link> links, long sinceNanos) {
+    /** Examines the links of an active packet filter. Empty if they have no detours. */
+    default Optional<Finding> examine(Set<Link> links) {
         return Optional.empty();
     }
 
     /** As {@link #examine}, for a filter that has rules only at the receiver of each link. */
-    default Optional<Finding> examineAtReceivers(Set<Link> links, long sinceNanos) {
-        return examine(links, sinceNanos);
+    default Optional<Finding> examineAtReceivers(Set<Link> links) {
+        return examine(links);
     }
 
     /** The detours of these links that the system uses, one line each. They pass no proxy. */

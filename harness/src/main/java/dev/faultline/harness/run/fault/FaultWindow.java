@@ -182,13 +182,17 @@ final class FaultWindow {
         return fault.shape().equals("nodes") && fault.links().isEmpty() ? planned.whom() : fault.shape();
     }
 
+    /** The first measurement covers the part of the hold that it took, unless the proof begins after it. */
+    private long provedFrom(long from) {
+        return overlap > 0 && from <= holdStart + overlap ? Math.min(from, holdStart) : from;
+    }
+
     private @Nullable Proof proof(long origin) {
         return evidence == null
                 ? null
                 : new Proof(
                         evidence.proved(),
-                        // The first measurement covers the part of the hold that it took.
-                        Math.min(evidence.fromNanos() - origin, overlap > 0 ? holdStart : Long.MAX_VALUE),
+                        provedFrom(evidence.fromNanos() - origin),
                         evidence.toNanos() - origin,
                         evidence.method(),
                         evidence.summary(),

@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.run.TestBuilder;
@@ -24,7 +25,7 @@ class FaultsOnKubernetesTest {
     @TempDir
     Path folder;
 
-    private List<PlanEntry> plan(String... kinds) throws IOException {
+    private TestBuilder builder() throws IOException {
         Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), """
                 contexts: [{name: test, context: {cluster: test, user: test}}]
                 clusters: [{name: test, cluster: {server: "https://cluster.invalid"}}]
@@ -39,7 +40,11 @@ class FaultsOnKubernetesTest {
                 .lacking(names -> {
                     asked.addAll(names);
                     return Map.of();
-                })
+                });
+    }
+
+    private List<PlanEntry> plan(String... kinds) throws IOException {
+        return builder()
                 .faults(List.of(kinds))
                 .eachFaultOnce()
                 .build(new Seed(1))
@@ -53,6 +58,25 @@ class FaultsOnKubernetesTest {
                 .extracting(PlanEntry::kind)
                 .contains("partition", "clock", "pod-delete", "pod-evict", "pod-scale", "rollout-restart")
                 .doesNotContain("node-drain", "rollout-upgrade");
+    }
+
+    private TestBuilder deletionDuring(String fields) throws IOException {
+        return builder().schedule(Files.writeString(folder.resolve("schedule.json"), """
+                {"version": 2, "faults": [{"atMillis": 1000, "holdMillis": 9000, %s},
+                {"atMillis": 2000, "holdMillis": 1000, "kind": "pod-delete", "targets": ["n1"]}]}""".formatted(fields)));
+    }
+
+    @Test
+    void a_deletion_may_overlap_only_faults_that_can_follow_the_pod() throws IOException {
+        String link = "\"targets\": [\"n2\"], \"links\": [\"n1->n2\"], ";
+        TestBuilder loss = deletionDuring(link + "\"kind\": \"loss\", \"shape\": \"link\", \"percent\": 30");
+        assertThat(loss.build(new Seed(1)).plan().faults()).hasSize(2);
+
+        TestBuilder reset = deletionDuring(link + "\"kind\": \"connection\", \"shape\": \"reset\"");
+        assertThatThrownBy(() -> reset.build(new Seed(1))).hasMessageContaining("both need the host of");
+
+        TestBuilder pause = deletionDuring("\"targets\": [\"n1\"], \"kind\": \"pause\"");
+        assertThatThrownBy(() -> pause.build(new Seed(1))).hasMessageContaining("both need the process on");
     }
 
     /** The provider adds its tools to the pods if it was asked about a kind that needs them. */

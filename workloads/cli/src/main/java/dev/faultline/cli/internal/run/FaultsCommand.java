@@ -28,6 +28,7 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
+import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -141,11 +142,13 @@ public final class FaultsCommand implements Callable<Integer> {
         Test asked = test();
         Path kept = results.writable();
         ProviderSource source = classPath.defaultProvider(asked.system());
-        Test before = test(asked.seed(), source::lacking);
+        Test before = test(asked.seed(), lacking(source));
         console.line(Telling.headline(before, source.name()));
         Provider provider = source.ready(before.system().image(before.options()), console);
-        Test test = test(asked.seed(), source::lacking); // what the machine lacks is known for certain only now
-        new Lacking(source.lacking(asked.faults())).leftOut(asked.faults()).forEach(console::line);
+        Test test = test(asked.seed(), lacking(source)); // what the machine lacks is known for certain only now
+        new Lacking(lacking(source).apply(asked.faults()))
+                .leftOut(asked.faults())
+                .forEach(console::line);
         SingleRun trial = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
         trial.execute();
         RunFolder folder = new RunFolder(trial.folder().orElseThrow());
@@ -162,8 +165,10 @@ public final class FaultsCommand implements Callable<Integer> {
         Path kept = results.writable();
         ProviderSource source = classPath.defaultProvider(asked.system());
         Provider provider = source.ready(asked.system().image(asked.options()), console);
-        Test once = test(asked.seed(), source::lacking);
-        new Lacking(source.lacking(asked.faults())).leftOut(asked.faults()).forEach(console::line);
+        Test once = test(asked.seed(), lacking(source));
+        new Lacking(lacking(source).apply(asked.faults()))
+                .leftOut(asked.faults())
+                .forEach(console::line);
         List<FaultShape> shapes = once.plan().faults().stream()
                 .map(Planned.class::cast)
                 .map(fault -> new FaultShape(fault.ofKind(), fault.shape()))
@@ -172,11 +177,25 @@ public final class FaultsCommand implements Callable<Integer> {
                 recordOf(once),
                 once.shape().nodes(),
                 shapes,
-                () -> builder(once.system(), source::lacking),
+                () -> builder(once.system(), lacking(source)),
                 once.seed(),
                 kept,
                 console);
         return runs.execute(provider, time);
+    }
+
+    private Function<List<String>, Map<String, String>> lacking(ProviderSource source) {
+        return kinds -> {
+            Map<String, String> lacking = new TreeMap<>(source.lacking(kinds));
+            if (named().isEmpty() && source instanceof KubernetesSource cluster) {
+                cluster.onlyIfNamed().forEach(lacking::putIfAbsent);
+            }
+            return lacking;
+        };
+    }
+
+    private List<String> named() {
+        return faults.equals("all") ? List.of() : Words.list(faults);
     }
 
     /** Pairs that a system survives with other options are other pairs. */
@@ -195,9 +214,7 @@ public final class FaultsCommand implements Callable<Integer> {
 
     private Test test(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
         SystemUnderTest resolved = kubernetes.system(system, null, classPath).orElseGet(() -> classPath.system(system));
-        TestBuilder builder = builder(resolved, lacking)
-                .faults(faults.equals("all") ? List.of() : Words.list(faults))
-                .eachFaultOnce();
+        TestBuilder builder = builder(resolved, lacking).faults(named()).eachFaultOnce();
         if (nodes != null) {
             builder.nodes(nodes);
         }

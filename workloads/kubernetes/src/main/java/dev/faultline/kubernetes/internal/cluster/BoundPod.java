@@ -35,6 +35,7 @@ final class BoundPod implements AutoCloseable {
     private final Site site;
     private final Pod pod;
     private final String container;
+    private final long createdNanos;
     private volatile @Nullable Tools network;
     private volatile @Nullable Tools disk;
     private volatile @Nullable Limited limited;
@@ -42,6 +43,8 @@ final class BoundPod implements AutoCloseable {
     private volatile ClockOffset offset = new ClockOffset(0, 0);
     private @Nullable Incarnation incarnation;
     private @Nullable Undo release;
+    private boolean triedToEquip;
+    private boolean equipped;
 
     /** One start of the main container. */
     private record Incarnation(String id, Tools tools, Optional<SystemUnderTest.Process> process) {}
@@ -54,10 +57,19 @@ final class BoundPod implements AutoCloseable {
         this.site = site;
         this.pod = pod;
         this.container = container;
+        this.createdNanos = site.pods().firstSeen(pod);
     }
 
-    /** Adds the tools for the network. Those for the processes follow when they are first needed. */
+    /** Adds the tools for the network, unless it has them. Those for the processes follow when they are first needed. */
     synchronized void equip(Ports ports) {
+        if (equipped) {
+            return;
+        }
+        if (triedToEquip) {
+            // Each attempt would leave another ephemeral container in the pod.
+            throw new ProviderException("the pod " + name() + " did not get Faultline's tools", null);
+        }
+        triedToEquip = true;
         Duration limit = Tools.SILENCE.multipliedBy(2);
         site.pods()
                 .await(
@@ -66,6 +78,7 @@ final class BoundPod implements AutoCloseable {
                         () -> "the tools of another run are still active in the pod " + name());
         network = Tools.forNetwork(site, pod, ports);
         offset = ClockOffset.of(network.shell(), site.clock());
+        equipped = true;
     }
 
     private static boolean hasNoTools(Pod pod) {
@@ -80,6 +93,10 @@ final class BoundPod implements AutoCloseable {
 
     String uid() {
         return pod.getMetadata().getUid();
+    }
+
+    long createdNanos() {
+        return createdNanos;
     }
 
     String address() {

@@ -2,7 +2,6 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
-import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderException;
@@ -54,7 +53,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,9 +63,9 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     private static final Duration LOGS_APART = Duration.ofMillis(250);
 
     private final Site site;
-    private final Placement placement;
     private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
     private final PodNetwork network;
+    private final Succession succession;
     private final ClusterEvents events;
     private final PodDisks disks;
 
@@ -98,7 +96,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     private KubernetesCluster(Site site, Subject subject, boolean tools, boolean failingDisks, Ports ports) {
         this.site = site;
-        this.placement = new Placement(site.pods(), subject);
+        Placement placement = new Placement(site.pods(), subject);
         List<Pod> pods = placement.awaitReady();
         site.namespace().keep(() -> AllAtOnce.each(nodes, PodNode::close));
         for (Topology.Member member : subject.members()) {
@@ -109,7 +107,7 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         if (attached()) {
             data.remove(nodes);
         }
-        followLogs();
+        repeat(LOGS_APART, this::followLogs);
         this.events = site.namespace()
                 .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
@@ -121,26 +119,26 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         if (attached()) {
             data.mark();
         }
+        this.succession = new Succession(site, placement, nodes, network);
+        repeat(Succession.PACE, succession::catchUp);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the task catches its failures
-    private void followLogs() {
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks catch their failures
+    private void repeat(Duration pause, Runnable task) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         site.namespace().keep(timer::shutdownNow);
-        timer.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        AllAtOnce.inTurn(nodes, node -> {
-                            node.refreshLog();
-                            return node;
-                        });
-                    } catch (RuntimeException e) {
-                        LOG.debug("a container's log cannot be followed yet", e);
-                    }
-                },
-                0,
-                LOGS_APART.toMillis(),
-                TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(task, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void followLogs() {
+        try {
+            AllAtOnce.inTurn(nodes, node -> {
+                node.refreshLog();
+                return node;
+            });
+        } catch (RuntimeException e) {
+            LOG.debug("a container's log cannot be followed yet", e);
+        }
     }
 
     private PodNode of(String name) {
@@ -196,31 +194,23 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     }
 
     @Override
-    public synchronized void replaced(Collection<String> names, Duration timeout) {
-        List<PodNode> moved = names.stream().map(this::of).toList();
-        Supplier<List<String>> lingering = () -> moved.stream()
-                .map(PodNode::pod)
-                .filter(pod -> pod.now().isPresent())
-                .map(BoundPod::name)
-                .toList();
-        site.pods()
-                .await(
-                        timeout,
-                        () -> Optional.of(lingering.get()).filter(List::isEmpty),
-                        () -> "these pods still exist after " + Excerpts.seconds(timeout) + ": "
-                                + String.join(" ", lingering.get()));
-        Set<String> taken = nodes.stream().map(node -> node.pod().uid()).collect(Collectors.toSet());
-        List<Pod> successors =
-                placement.awaitSuccessors(moved.stream().map(PodNode::member).toList(), taken, timeout);
-        for (int i = 0; i < moved.size(); i++) {
-            moved.get(i).bind(successors.get(i));
-        }
-        network.replace(moved);
+    public void replaced(Collection<String> names, Duration timeout) {
+        succession.bind(names.stream().map(this::of).toList(), timeout);
+    }
+
+    @Override
+    public void awaitPods(Duration timeout) {
+        succession.bindAll(timeout);
     }
 
     @Override
     public Injection inject(Fault fault, Field field) {
         watchdog().requireWatching();
+        return succession.during(
+                () -> new AcrossNewPods(fault, field, succession, network, nodes, () -> withDisks(fault, field)));
+    }
+
+    private Injection withDisks(Fault fault, Field field) {
         List<PodNode> onDisk = fault instanceof BreakDisk
                 ? fault.targets().stream().map(this::of).toList()
                 : List.of();

@@ -113,6 +113,15 @@ public final class KubernetesSource implements ProviderSource {
         return lacking(preflight());
     }
 
+    /** The kinds that a run has only if the user names them, each with the reason. */
+    public Map<String, String> onlyIfNamed() {
+        return choice.namespace().isPresent()
+                ? Map.of(
+                        ApiFaults.PRESSURE,
+                        "it adds a privileged container to a running pod; to allow that, name it in --faults")
+                : Map.of();
+    }
+
     /**
      * Makes the checks of a run that change nothing, and lists its steps.
      *

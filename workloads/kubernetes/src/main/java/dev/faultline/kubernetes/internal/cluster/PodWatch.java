@@ -7,13 +7,16 @@ import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,10 +30,32 @@ final class PodWatch implements AutoCloseable {
 
     private final SharedIndexInformer<Pod> informer;
     private final Clock clock;
+    private final Map<String, Long> firstSeen = new ConcurrentHashMap<>();
 
     PodWatch(RunNamespace namespace) {
         this.informer = namespace.client().pods().inform();
         this.clock = namespace.clock();
+        informer.addEventHandler(new ResourceEventHandler<Pod>() {
+            @Override
+            public void onAdd(Pod pod) {
+                firstSeen(pod);
+            }
+
+            @Override
+            public void onUpdate(Pod old, Pod pod) {
+                firstSeen(pod);
+            }
+
+            @Override
+            public void onDelete(Pod pod, boolean stateUnknown) {
+                firstSeen.remove(pod.getMetadata().getUid());
+            }
+        });
+    }
+
+    /** When the watch reported that the pod had been created. A pod's own times have whole seconds, from other clocks. */
+    long firstSeen(Pod pod) {
+        return firstSeen.computeIfAbsent(pod.getMetadata().getUid(), uid -> clock.nanos());
     }
 
     List<Pod> all() {

@@ -40,7 +40,6 @@ final class ServiceDetours implements Detours {
     private final List<String> overIpv6;
     private final Set<Link> cut = new HashSet<>();
     private final Set<String> masqueraded = ConcurrentHashMap.newKeySet();
-    private final Map<String, Long> equippedAt = new ConcurrentHashMap<>();
     private final String relayService;
 
     ServiceDetours(Site site, List<PodNode> nodes) {
@@ -103,7 +102,6 @@ final class ServiceDetours implements Detours {
             });
             block();
         }
-        fresh.forEach(node -> equippedAt.put(name(node), site.clock().nanos()));
     }
 
     /** Connects to the relay through its Service, and looks there for the pod's address while the connection is open. */
@@ -183,7 +181,7 @@ final class ServiceDetours implements Detours {
     }
 
     @Override
-    public synchronized Optional<Finding> examine(Set<Link> links, long sinceNanos) {
+    public synchronized Optional<Finding> examine(Set<Link> links) {
         if (!overIpv6.isEmpty()) {
             return Optional.of(new Finding(false, overIpv6.get(0)));
         }
@@ -192,14 +190,6 @@ final class ServiceDetours implements Detours {
                         .anyMatch(link ->
                                 link.from().equals(name(node)) || link.to().equals(name(node))))
                 .toList();
-        Optional<PodNode> replaced = ends.stream()
-                .filter(node -> equippedAt.getOrDefault(name(node), sinceNanos) > sinceNanos)
-                .findFirst();
-        if (replaced.isPresent()) {
-            return Optional.of(new Finding(
-                    false,
-                    "the pod " + replaced.get() + " was replaced during the fault, and ran for a while without rules"));
-        }
         List<PodNode> exposed = ends.stream()
                 .filter(node -> services.stream().anyMatch(service -> service.carries(name(node), links)))
                 .toList();
@@ -229,8 +219,8 @@ final class ServiceDetours implements Detours {
 
     /** A reply through a Service has the Service's address as its source, so the receiver's rule on the sender's address misses it. */
     @Override
-    public synchronized Optional<Finding> examineAtReceivers(Set<Link> links, long sinceNanos) {
-        Optional<Finding> general = examine(links, sinceNanos);
+    public synchronized Optional<Finding> examineAtReceivers(Set<Link> links) {
+        Optional<Finding> general = examine(links);
         if (general.isEmpty() || !general.get().held()) {
             return general;
         }

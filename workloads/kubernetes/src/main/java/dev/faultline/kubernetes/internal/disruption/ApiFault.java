@@ -1,14 +1,17 @@
 package dev.faultline.kubernetes.internal.disruption;
 
+import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * One fault of an {@link ApiKind}. It overlaps no other fault.
+ * One fault of an {@link ApiKind}.
  *
  * @param nodes all nodes of the system
  */
@@ -36,6 +39,14 @@ record ApiFault(ApiKind of, String shape, SortedSet<String> targets, List<String
     @Override
     public Set<String> restarted() {
         return of.restarted(this);
+    }
+
+    @Override
+    public Set<Claim> claims() {
+        return of.overlaps()
+                ? Stream.concat(Claim.process(targets).stream(), Claim.hosts(targets, false).stream())
+                        .collect(Collectors.toSet())
+                : Set.of(Claim.CLUSTER);
     }
 
     @Override

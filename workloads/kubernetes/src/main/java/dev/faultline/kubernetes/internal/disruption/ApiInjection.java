@@ -122,7 +122,11 @@ abstract class ApiInjection implements Injection {
         }
     }
 
+    /** Another active fault may keep a pod from becoming ready. The harness then waits for its answer after the last heal. */
     final void awaitReady(Collection<String> nodes) {
+        if (!field.others().active().isEmpty()) {
+            return;
+        }
         for (String node : nodes) {
             await(
                     "the pod of " + node + " did not become ready",

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** What the kinds of this package have in common. Each is a record without components, so that equal faults compare equal. */
 interface ApiKind extends FaultKind {
@@ -33,6 +32,11 @@ interface ApiKind extends FaultKind {
      */
     default SortedSet<String> targets(SortedSet<String> aimed, List<String> siblings) {
         return aimed;
+    }
+
+    /** Whether a fault may overlap others, because it replaces only its targets' pods and waits for no pod to become ready. */
+    default boolean overlaps() {
+        return false;
     }
 
     /** See {@link Fault#stopped}. */
@@ -123,12 +127,7 @@ interface ApiKind extends FaultKind {
     default List<String> restore(Field field) {
         PodCluster cluster = (PodCluster) field.cluster();
         ((Guarded) cluster).watchdog().undoAll(Set.of("statefulsets", "deployments", "nodes"));
-        SortedSet<String> unbound = new TreeSet<>(cluster.names());
-        unbound.removeIf(node ->
-                cluster.pod(node).filter(pod -> !pod.isMarkedForDeletion()).isPresent());
-        if (!unbound.isEmpty()) {
-            cluster.replaced(unbound, field.system().startsWithin());
-        }
+        cluster.awaitPods(field.system().startsWithin());
         return List.of();
     }
 }

@@ -23,6 +23,11 @@ public record PodDelete() implements ApiKind {
     }
 
     @Override
+    public boolean overlaps() {
+        return true;
+    }
+
+    @Override
     public String summary(ApiFault fault) {
         return "delete the pod of " + fault.targetWords();
     }

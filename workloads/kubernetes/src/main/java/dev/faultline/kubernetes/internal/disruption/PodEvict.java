@@ -22,6 +22,11 @@ public record PodEvict() implements ApiKind {
     }
 
     @Override
+    public boolean overlaps() {
+        return true;
+    }
+
+    @Override
     public String summary(ApiFault fault) {
         return "evict the pod of " + fault.targetWords();
     }

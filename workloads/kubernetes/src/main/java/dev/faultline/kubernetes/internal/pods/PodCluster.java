@@ -31,4 +31,7 @@ public interface PodCluster extends Cluster {
      * @throws dev.faultline.harness.cluster.ProviderException if a pod has no running successor in time
      */
     void replaced(Collection<String> nodes, Duration timeout);
+
+    /** As {@link #replaced}, for all nodes whose pods are gone or being deleted. */
+    void awaitPods(Duration timeout);
 }

@@ -1,0 +1,89 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.time.Await;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Binds nodes to the pods that have replaced theirs, whoever has caused that. It never does so during a step of a fault. */
+final class Succession {
+    static final Duration PACE = Duration.ofMillis(100);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
+
+    private final Site site;
+    private final Placement placement;
+    private final List<PodNode> nodes;
+    private final PodNetwork network;
+
+    Succession(Site site, Placement placement, List<PodNode> nodes, PodNetwork network) {
+        this.site = site;
+        this.placement = placement;
+        this.nodes = nodes;
+        this.network = network;
+    }
+
+    /** Runs a step of a fault. Meanwhile only that step can bind nodes. */
+    synchronized <T> T during(Supplier<T> step) {
+        return step.get();
+    }
+
+    /** Waits until the pods of these nodes are gone and their successors run, and binds the nodes to those. */
+    synchronized void bind(List<PodNode> moved, Duration timeout) {
+        Supplier<List<String>> lingering = () -> moved.stream()
+                .map(PodNode::pod)
+                .filter(pod -> pod.now().isPresent())
+                .map(BoundPod::name)
+                .toList();
+        site.pods()
+                .await(
+                        timeout,
+                        () -> Optional.of(lingering.get()).filter(List::isEmpty),
+                        () -> "these pods still exist after " + Excerpts.seconds(timeout) + ": "
+                                + String.join(" ", lingering.get()));
+        Set<String> taken = nodes.stream().map(node -> node.pod().uid()).collect(Collectors.toSet());
+        List<Pod> successors =
+                placement.awaitSuccessors(moved.stream().map(PodNode::member).toList(), taken, timeout);
+        for (int i = 0; i < moved.size(); i++) {
+            moved.get(i).bind(successors.get(i));
+        }
+        network.admitNewPods();
+    }
+
+    /** As {@link #bind}, for all nodes whose pods are gone or being deleted. */
+    synchronized void bindAll(Duration timeout) {
+        bind(
+                nodes.stream()
+                        .filter(node ->
+                                node.pod().now().map(Pod::isMarkedForDeletion).orElse(true))
+                        .toList(),
+                timeout);
+    }
+
+    /** Binds what can be bound without waiting, and returns whether every node then has its pod. */
+    boolean catchUp() {
+        try {
+            bindAll(Duration.ZERO);
+            return true;
+        } catch (RuntimeException e) {
+            if (!(e instanceof ProviderException)) {
+                LOG.debug("a new pod cannot be taken in yet", e);
+            }
+            return false;
+        }
+    }
+
+    /** Repeats {@link #catchUp} until it succeeds. If it does not, the next step of the fault reports what is missing. */
+    void await(Duration timeout, BooleanSupplier giveUp) {
+        Await.until(site.clock(), timeout, PACE, () -> giveUp.getAsBoolean() || catchUp());
+    }
+}
