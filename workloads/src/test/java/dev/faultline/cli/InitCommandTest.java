@@ -35,7 +35,8 @@ class InitCommandTest {
 
     @ParameterizedTest
     @CsvSource({"etcd, 3, register --faults partition", "minio, 1, probe --faults kill"})
-    void the_next_command_is_accepted(String image, int nodes, String options) throws Exception {
+    void a_guessed_client_is_checked_before_a_run_that_is_accepted(String image, int nodes, String options)
+            throws Exception {
         Path file = Files.writeString(
                 folder.resolve("compose.yaml"),
                 "services: {a: {image: %s, scale: %d, command: --discovery-srv a}}".formatted(image, nodes));
@@ -43,8 +44,9 @@ class InitCommandTest {
         Terminal.Ended ended = Terminal.run("init", file.toString());
 
         String next = ended.out().get(ended.out().size() - 1);
-        assertThat(next).startsWith("next: ./faultline run --system " + file + " --workload " + options);
-        String[] words = (next.replace("next: ./faultline ", "") + " --dry-run").split(" ", -1);
+        String check = "next: ./faultline init --check " + file + " to try the guesses; if it passes, ./faultline ";
+        assertThat(next).startsWith(check + "run --system " + file + " --workload " + options);
+        String[] words = (next.replace(check, "") + " --dry-run").split(" ", -1);
         assertThat(Terminal.run(words).code()).isZero();
     }
 

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,13 +93,17 @@ public final class InitCommand implements Callable<Integer> {
         if (check) {
             return check();
         }
-        boolean unfinished = UNFINISHED.matcher(write()).find();
-        if (unfinished) {
+        String added = write();
+        if (UNFINISHED.matcher(added).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
         } else {
             SystemUnderTest system = ComposeSystem.of(file.toString());
-            next(system, StackCheck.workload(classPath, system).name());
+            String run = run(system, StackCheck.workload(classPath, system).name());
+            System.out.println(
+                    added.contains("# Guess:")
+                            ? "next: ./faultline init --check " + file + " to try the guesses; if it passes, " + run
+                            : "next: " + run);
         }
         return ExitCode.VALID;
     }
@@ -124,16 +127,16 @@ public final class InitCommand implements Callable<Integer> {
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
         if (OpenPath.isIn(file)) {
             PathSearch search = new PathSearch(file);
-            int code = new StackCheck(classPath, search.system("/"), services).execute(Optional.of(search));
+            int code = new StackCheck(classPath, search.system("/"), services).find(search);
             if (code != ExitCode.VALID) {
                 return code;
             }
         }
         SystemUnderTest system = classPath.system(file.toAbsolutePath().toString());
         StackCheck stack = new StackCheck(classPath, system, services);
-        int code = stack.execute();
+        int code = stack.execute(new PathSearch(file));
         if (code == ExitCode.VALID) {
-            next(system, stack.workload());
+            System.out.println("next: " + run(system, stack.workload()));
         }
         return code;
     }
@@ -160,10 +163,10 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void next(SystemUnderTest system, String workload) {
+    private String run(SystemUnderTest system, String workload) {
         String faults = system.nodes().preset() > 1 ? "partition,kill,pause" : "kill,pause";
-        System.out.println("next: ./faultline run --system " + file + " --workload " + workload + " --faults " + faults
-                + " --time-limit 30");
+        return "./faultline run --system " + file + " --workload " + workload + " --faults " + faults
+                + " --time-limit 30";
     }
 
     private static int project(Path folder) throws IOException {

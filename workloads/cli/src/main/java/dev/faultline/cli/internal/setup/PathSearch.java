@@ -58,11 +58,20 @@ final class PathSearch {
         return ComposeSystem.read(file, file.toString(), variables).system();
     }
 
+    /** The usual paths that answer, if the path in the file does not. */
+    List<String> alternatives(SystemUnderTest system, Cluster cluster) {
+        Node first = cluster.node(
+                system.topology(cluster.names()).entryAmong(cluster.names()).get(0));
+        return !(system instanceof TakesOperations) || answers(system, first)
+                ? List.of()
+                : USUAL.stream().filter(path -> answers(system(path), first)).toList();
+    }
+
     /** Leaves only the entry running. */
     void search(SystemUnderTest system, Cluster cluster) {
         List<String> entry = system.topology(cluster.names()).entryAmong(cluster.names());
         Node first = cluster.node(entry.get(0));
-        answered = USUAL.stream().filter(path -> answers(path, first)).toList();
+        answered = USUAL.stream().filter(path -> answers(system(path), first)).toList();
         List<Node> behind = cluster.nodes().stream()
                 .filter(node -> !entry.contains(node.name()))
                 .toList();
@@ -75,14 +84,14 @@ final class PathSearch {
                 Duration.ofMillis(50),
                 () -> behind.stream().allMatch(node -> system.process(node).isEmpty()));
         found = answered.stream()
-                .filter(path -> behind.isEmpty() || !answers(path, first))
+                .filter(path -> behind.isEmpty() || !answers(system(path), first))
                 .findFirst();
     }
 
     @SuppressWarnings("try") // close() may be interrupted
-    private boolean answers(String path, Node node) {
+    private boolean answers(SystemUnderTest system, Node node) {
         Options none = Options.resolve(List.of(), Map.of());
-        try (ClientProcess client = ((TakesOperations) system(path)).client(node, none, TIMEOUT, Path.of(""))) {
+        try (ClientProcess client = ((TakesOperations) system).client(node, none, TIMEOUT, Path.of(""))) {
             return client.invoke(new Invocation(0, 0, 0, "probe", null)).outcome() == Completion.Outcome.OK;
         } catch (Exception e) {
             return false;

@@ -82,13 +82,18 @@ final class StackCheck {
         return test.workload().name();
     }
 
-    /** Returns 0 if everything answered, and 1 otherwise. */
-    int execute() throws InterruptedException {
-        return execute(Optional.empty());
+    /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
+    int execute(PathSearch paths) throws InterruptedException {
+        return execute(paths, false);
     }
 
-    /** With a search, it reports on the services only if they do not start, and returns 0 if a path was found. */
-    int execute(Optional<PathSearch> search) throws InterruptedException {
+    /** Reports on the services only if they do not start, and returns 0 if a path was found. */
+    int find(PathSearch paths) throws InterruptedException {
+        return execute(paths, true);
+    }
+
+    private int execute(PathSearch paths, boolean open) throws InterruptedException {
+        Optional<PathSearch> search = Optional.of(paths).filter(any -> open);
         Provider provider = source.ready(test.system().image(test.options()), console);
         try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
             RunFolder folder = new RunFolder(temporary.path());
@@ -97,7 +102,11 @@ final class StackCheck {
             runner.beforeTearDown(cluster -> {
                 if (!Interrupted.isEnding()) {
                     report.inspect(cluster);
-                    search.filter(any -> report.passed()).ifPresent(paths -> paths.search(test.system(), cluster));
+                    if (report.passed() && open) {
+                        paths.search(test.system(), cluster);
+                    } else if (report.passed() && workload().equals("probe")) {
+                        report.suggest(paths.alternatives(test.system(), cluster));
+                    }
                 }
             });
             return Interrupted.awaited(runner::stop, () -> check(runner, folder, report, search));

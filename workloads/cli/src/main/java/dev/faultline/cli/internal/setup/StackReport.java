@@ -24,17 +24,39 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What each service of a Compose file answered: its container, port, health check, leader probe and client. */
 final class StackReport {
+    /** What to change, by the error of the client. The first match applies. */
+    private static final List<Map.Entry<String, String>> REMEDIES = List.of(
+            Map.entry(
+                    "HTTP 30\\d", "the path in the setting client; this one redirects, and the client does not follow"),
+            Map.entry("HTTP 40[13]", "the path in the setting client, or add user and password, or token"),
+            Map.entry(
+                    "HTTP (?:404|421)", "the path in the setting client, or the Host header that a balancer requires"),
+            Map.entry("HTTP 4\\d\\d", "the path in the setting client; this one may need parameters or a Host header"),
+            Map.entry(
+                    "HTTP 5\\d\\d",
+                    "the path in the setting client, or add the setting once if a setup step is missing"),
+            Map.entry("(?i)ssl|tls|certificate|PKIX", "the setting tls, which must fit the server's certificate"),
+            Map.entry(
+                    "(?i)auth|password|denied|not allowed|pg_hba",
+                    "the client's user and password; the server must accept that user from other hosts"),
+            Map.entry("", "the settings client, port or tls, or add the setting once if a setup step is missing"));
+
     private final SystemUnderTest system;
     private final Map<String, Row> rows = new LinkedHashMap<>();
     /** Failures that belong to no single service. */
     private final List<String> problems = new ArrayList<>();
     /** Nodes that may refuse clients, because another node of their group leads. */
     private final Set<String> followers = new HashSet<>();
+
+    private final Set<String> changes = new ConcurrentSkipListSet<>();
+    private List<String> paths = List.of();
 
     private Topology topology = Topology.NONE;
     private List<String> nodes = List.of();
@@ -104,6 +126,9 @@ final class StackReport {
         for (int port : node.portsOr(system.ports()).client()) {
             Optional<String> closed = Check.listensOn(port).failure(node);
             row.add(closed.isEmpty(), closed.orElse("port " + port + " is open"));
+            if (closed.isPresent()) {
+                changes.add("the setting port of " + topology.nameOf(node.name()) + ", if its log shows another port");
+            }
         }
         health(guests.hasCheck(node), guests.checkFailure(node), row);
     }
@@ -168,8 +193,24 @@ final class StackReport {
                 .values()
                 .stream()
                 .filter(alike -> alike.stream().noneMatch(served))
-                .forEach(alike -> problems.add(
-                        "client: in the workload " + workload.name() + ", every " + failure(alike.get(0))));
+                .forEach(alike -> {
+                    problems.add("client: in the workload " + workload.name() + ", every " + failure(alike.get(0)));
+                    changes.add(remedy(String.valueOf(alike.get(0).error())));
+                });
+    }
+
+    private static String remedy(String error) {
+        return REMEDIES.stream()
+                .filter(remedy ->
+                        Pattern.compile(remedy.getKey()).matcher(error).find())
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
+    /** Adds the paths that the probe could request instead. */
+    void suggest(List<String> answering) {
+        paths = answering;
     }
 
     private static String failure(Operation operation) {
@@ -193,6 +234,10 @@ final class StackReport {
             }
         });
         problems.forEach(problem -> lines.add("FAILED  " + problem));
+        changes.forEach(change -> lines.add("change: " + change));
+        if (!passed() && !paths.isEmpty()) {
+            lines.add("these paths answer: " + String.join(" ", paths));
+        }
         return lines;
     }
 }

@@ -17,6 +17,8 @@ public final class OpenPath {
 
     private static final Pattern USE = Pattern.compile("(?<=\\{port}|GET )\\{path}");
 
+    private static final Pattern WRITTEN = Pattern.compile("(?:(?<=^https?://\\{host}:\\{port})|(?<=^GET ))/.*");
+
     private OpenPath() {}
 
     public static boolean isIn(Path file) {
@@ -32,7 +34,7 @@ public final class OpenPath {
     }
 
     /**
-     * The value of the setting {@code client}, with the path that is being tried.
+     * The value of the setting {@code client}, with the path that is being tried in place of its own.
      *
      * @throws IllegalArgumentException in one line if the path is open and none is being tried
      */
@@ -42,10 +44,13 @@ public final class OpenPath {
             copy.put("probe", filled(declared.get("probe"), client));
             return copy;
         }
-        if (!(value instanceof String text) || !USE.matcher(text).find()) {
+        if (!(value instanceof String text)) {
             return value;
         }
         String path = client.project().variables().get(PLACEHOLDER);
+        if (!USE.matcher(text).find()) {
+            return path == null ? text : WRITTEN.matcher(text).replaceFirst(path);
+        }
         if (path == null) {
             throw client.wrong(
                     "replace {path} with a path that answers a GET, or let ./faultline init --check find one");
