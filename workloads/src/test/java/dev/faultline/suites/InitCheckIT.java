@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code init --check} on two web servers and a setup step. */
 @ExtendWith(Containers.class)
@@ -98,6 +100,43 @@ class InitCheckIT {
         assertThat(file).content().contains("client: http://{host}:{port}/status\n");
     }
 
+    /** The node is healthy only after the step, and the other node waits for that. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [touch, /shared/done], depends_on: [db] | {service: setup}
+        [touch, /shared/done]                   | {service: setup, early: true}
+        ["true"]                                | {command: touch /shared/done, early: true}
+        """)
+    void a_setup_step_runs_before_the_nodes_that_need_it_are_ready(String setup, String once) throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+            name: check
+            x-server: &server {image: faultline/shop-app, user: root, command: [python3, -m, http.server, "8000"], volumes: ["shared:/shared"]}
+            services:
+              db: {<<: *server, healthcheck: {test: [CMD, test, -e, /shared/done]}}
+              web: {<<: *server, depends_on: {db: {condition: service_healthy}}}
+              setup: {<<: *server, command: %s}
+            volumes: {shared: {}}
+            x-faultline: {client: "http://{host}:{port}/", port: 8000, nodes: [db, web], starts-within: 40s, once: %s}
+            """.formatted(setup, once));
+
+        Terminal.Ended ended = Terminal.run("init", "--check", file.toString());
+
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
+    @Test
+    void a_path_that_fails_is_shown_with_one_that_answers() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("compose.yaml"), STACK.formatted(9000).replace("{port}/", "{port}/missing"));
+
+        Terminal.Ended ended = Terminal.run("init", "--check", file.toString());
+
+        assertThat(ended.out())
+                .contains("change: the path in the setting client, or the Host header that a balancer requires")
+                .contains("these paths answer: /");
+        assertThat(ended.code()).isOne();
+    }
+
     @Test
     void a_wrong_port_is_shown_beside_the_services_that_work() throws IOException {
         Terminal.Ended ended = check(9001);
@@ -106,6 +145,7 @@ class InitCheckIT {
                 .contains(
                         "ok      web    started; port 8000 is open; health check passes",
                         "FAILED  db     started; nothing listens on port 9001; no health check; leader",
+                        "change: the setting port of db, if its log shows another port",
                         "FAILED  setup  not started")
                 .anyMatch(line -> line.contains("| Serving HTTP on 0.0.0.0 port 9000"));
         assertThat(ended.code()).isOne();

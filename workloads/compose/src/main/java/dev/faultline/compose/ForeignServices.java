@@ -72,6 +72,9 @@ public final class ForeignServices {
         if (trial.once().stream().anyMatch(step -> step.service().isPresent())) {
             throw section.wrong("once must be a command here, not a service");
         }
+        if (trial.once().stream().anyMatch(OnceUp::early)) {
+            throw section.wrong("once.early is supported only in Compose files");
+        }
         if (trial.client().offered() instanceof TakesOperations) {
             project.variables().forEach(Secrets::addSetting); // a client program inherits them, and may print them
         }

@@ -11,23 +11,35 @@ import java.util.Optional;
  *
  * @param command empty for a service
  * @param among the services whose first node runs the command
+ * @param early whether it starts before the nodes serve, because they serve only afterwards
  */
-record OnceUp(List<String> command, Optional<Service> service, List<Service> among) {
+record OnceUp(List<String> command, Optional<Service> service, List<Service> among, boolean early) {
 
     static OnceUp of(Setting once, Map<String, Service> services, List<Service> nodes, List<Service> among) {
         if (!once.hasEntries()) {
-            List<String> words = once.isText() ? List.of("/bin/sh", "-c", once.text()) : once.texts();
-            if (words.isEmpty()) {
-                throw once.wrong("must be a command, not an empty list");
-            }
-            return new OnceUp(words, Optional.empty(), among);
+            return new OnceUp(words(once), Optional.empty(), among, false);
         }
-        once.allow(List.of("service"));
+        once.allow(List.of("service", "command", "early"));
+        boolean early = once.get("early", Setting::yes).orElse(false);
+        if (once.get("command").isPresent()) {
+            once.get("service").ifPresent(service -> {
+                throw service.wrong("cannot be combined with command");
+            });
+            return new OnceUp(words(once.need("command")), Optional.empty(), among, early);
+        }
         Setting name = once.need("service");
         Service service = services.get(name.text());
         if (service == null || nodes.contains(service)) {
             throw name.wrong("must be a service that is not a node, not " + name.text());
         }
-        return new OnceUp(List.of(), Optional.of(service), among);
+        return new OnceUp(List.of(), Optional.of(service), among, early);
+    }
+
+    private static List<String> words(Setting command) {
+        List<String> words = command.isText() ? List.of("/bin/sh", "-c", command.text()) : command.texts();
+        if (words.isEmpty()) {
+            throw command.wrong("must be a command, not an empty list");
+        }
+        return words;
     }
 }

@@ -11,6 +11,7 @@ import dev.faultline.harness.image.Before;
 import dev.faultline.harness.image.Check;
 import dev.faultline.harness.image.Once;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.time.Clock;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,20 +19,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
  * Starts services as their {@code depends_on} asks for. All nodes are told to start at once, and each awaits what its service needs; so
- * replicas never wait for each other. Services that are no nodes start before the nodes, or after them where they need them.
+ * replicas never wait for each other. Services that are no nodes start before the nodes, or as soon as the nodes that they
+ * need meet the conditions. The checks for readiness look for that moment, so no thread outlives a failed start.
  */
 final class StartOrder implements Before, Once {
     private static final Duration COMMAND = Duration.ofSeconds(60);
+
+    /** How long a node that has started gets to become ready before a service that depends on it starts anyway. */
+    private static final Duration HEAD_START = Duration.ofSeconds(15);
 
     private final ComposeFile file;
     private final Trial trial;
@@ -49,7 +56,19 @@ final class StartOrder implements Before, Once {
     private final Map<Cluster, Map<String, CompletableFuture<Boolean>>> released =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    private final Map<Cluster, Integer> stepsDone = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Cluster, Progress> progress = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** How far the setup of one cluster has come. */
+    private static final class Progress {
+        /** The positions of the steps that have succeeded. */
+        final Set<Integer> done = ConcurrentHashMap.newKeySet();
+        /** By the name of each node, when it was first seen running. */
+        final Map<String, Long> seen = new ConcurrentHashMap<>();
+
+        final AtomicBoolean advancing = new AtomicBoolean();
+        /** Why an early command failed on its last attempt. */
+        volatile Optional<String> failure = Optional.empty();
+    }
 
     StartOrder(ComposeFile file, Trial trial, Places places, Optional<Certificates> certificates) {
         this.certificates = certificates;
@@ -118,6 +137,90 @@ final class StartOrder implements Before, Once {
     }
 
     private Optional<String> failedProbe(Node node) throws Exception {
+        Cluster cluster = cluster(node);
+        Optional<String> failure = unready(node);
+        Progress setup = progress(cluster);
+        if (setup.advancing.compareAndSet(false, true)) {
+            try {
+                advance(cluster, setup);
+            } finally {
+                setup.advancing.set(false);
+            }
+        }
+        return failure.map(why -> why + setup.failure.map(step -> "; " + step).orElse(""));
+    }
+
+    private Progress progress(Cluster cluster) {
+        return progress.computeIfAbsent(cluster, any -> new Progress());
+    }
+
+    /** Starts what has become due, because a node may be ready only after a setup step. */
+    private void advance(Cluster cluster, Progress setup) throws Exception {
+        for (Service service : file.services().values()) {
+            if (!isNode(service)
+                    && !started(cluster).containsKey(service.name())
+                    && dependsOnNodes(service)
+                    && isDue(service, cluster)) {
+                startBeside(service, cluster);
+            }
+        }
+        for (int step = 0; step < trial.once().size(); step++) {
+            OnceUp once = trial.once().get(step);
+            if (once.early()
+                    && once.service().isEmpty()
+                    && !setup.done.contains(step)
+                    && Guests.of(cluster).running(first(once, cluster, places)).isPresent()) {
+                try {
+                    runCommand(once, cluster, places, trial);
+                    setup.done.add(step);
+                    setup.failure = Optional.empty();
+                } catch (IllegalStateException e) {
+                    setup.failure = Optional.ofNullable(e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** Whether all conditions of its {@code depends_on} hold now. */
+    private boolean isDue(Service service, Cluster cluster) throws Exception {
+        boolean due = true;
+        for (Dependency need : service.needs()) {
+            Service needed = service(need);
+            for (Node node : cluster.nodes()) {
+                due &= !places.on(node).equals(needed) || meets(node, need, cluster);
+            }
+            due &= isNode(needed) || meets(needed, need, cluster);
+        }
+        return due;
+    }
+
+    private boolean meets(Node node, Dependency need, Cluster cluster) throws Exception {
+        if (!clusters.containsKey(node) || Guests.of(cluster).running(node).isEmpty()) {
+            return false;
+        }
+        long now = Clock.system().nanos();
+        long since = progress(cluster).seen.computeIfAbsent(node.name(), any -> now);
+        return (!need.condition().equals(Dependency.HEALTHY) && now - since >= HEAD_START.toNanos())
+                || unready(node).isEmpty();
+    }
+
+    private boolean meets(Service needed, Dependency need, Cluster cluster) {
+        FutureTask<Boolean> start = started(cluster).get(needed.name());
+        Guests guests = Guests.of(cluster);
+        return start != null
+                && start.isDone()
+                && beside(needed).stream()
+                        .allMatch(container -> guests.neighbours().contains(container.name())
+                                && switch (need.condition()) {
+                                    case Dependency.HEALTHY ->
+                                        guests.checkFailure(container).isEmpty();
+                                    case Dependency.COMPLETED ->
+                                        guests.exit(container).orElse(1) == 0;
+                                    default -> true;
+                                });
+    }
+
+    private Optional<String> unready(Node node) throws Exception {
         Optional<Integer> port =
                 places.member(node.name()).ports().client().stream().findFirst();
         Optional<String> closed =
@@ -141,17 +244,21 @@ final class StartOrder implements Before, Once {
                 .forEach(service -> startBeside(service, cluster));
         // A failed step is tried again, but not the steps before it.
         List<OnceUp> steps = trial.once();
-        for (int step = stepsDone.getOrDefault(cluster, 0); step < steps.size(); step++) {
-            run(steps.get(step), cluster);
-            stepsDone.put(cluster, step + 1);
+        Progress setup = progress(cluster);
+        for (int step = 0; step < steps.size(); step++) {
+            if (!setup.done.contains(step)) {
+                run(steps.get(step), cluster);
+                setup.done.add(step);
+            }
         }
+        setup.failure = Optional.empty();
     }
 
     @Override
     public void reset(Cluster cluster) {
         started.remove(cluster);
         released.remove(cluster);
-        stepsDone.remove(cluster);
+        progress.remove(cluster);
     }
 
     private void run(OnceUp once, Cluster cluster) {
@@ -164,10 +271,7 @@ final class StartOrder implements Before, Once {
 
     /** Runs a step's command on the first of its nodes. */
     static void runCommand(OnceUp once, Cluster cluster, Places places, Trial trial) {
-        Node first = cluster.nodes().stream()
-                .filter(node -> once.among().contains(places.on(node)))
-                .findFirst()
-                .orElseThrow();
+        Node first = first(once, cluster, places);
         Duration limit = trial.limits().start().orElse(COMMAND);
         Shell.Result result = Guests.of(cluster).exec(first, limit, once.command());
         if (!result.ok()) {
@@ -175,15 +279,35 @@ final class StartOrder implements Before, Once {
         }
     }
 
+    private static Node first(OnceUp once, Cluster cluster, Places places) {
+        return cluster.nodes().stream()
+                .filter(node -> once.among().contains(places.on(node)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private boolean isNode(Service service) {
         return trial.nodes().contains(service);
     }
 
     private boolean needsNodes(Service service) {
-        return trial.once().stream().flatMap(once -> once.service().stream()).anyMatch(service::equals)
+        return trial.once().stream()
+                        .filter(once -> !once.early())
+                        .flatMap(once -> once.service().stream())
+                        .anyMatch(service::equals)
                 || service.needs().stream()
                         .map(need -> service(need))
                         .anyMatch(needed -> isNode(needed) || needsNodes(needed));
+    }
+
+    private boolean dependsOnNodes(Service service) {
+        return service.needs().stream()
+                .map(need -> service(need))
+                .anyMatch(needed -> isNode(needed) || dependsOnNodes(needed));
+    }
+
+    private Map<String, FutureTask<Boolean>> started(Cluster cluster) {
+        return started.computeIfAbsent(cluster, any -> new ConcurrentHashMap<>());
     }
 
     private Service service(Dependency need) {
@@ -192,7 +316,7 @@ final class StartOrder implements Before, Once {
 
     /** Whoever comes first starts it, and the others wait for that. */
     private void startBeside(Service service, Cluster cluster) {
-        FutureTask<Boolean> task = started.computeIfAbsent(cluster, any -> new ConcurrentHashMap<>())
+        FutureTask<Boolean> task = started(cluster)
                 .computeIfAbsent(
                         service.name(),
                         name -> new FutureTask<>(() -> {
