@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.internal.Dependency;
+import dev.faultline.compose.internal.EnvExample;
 import dev.faultline.compose.internal.GivenFiles;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.SharedNetwork;
@@ -12,8 +13,11 @@ import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +43,7 @@ record ComposeFile(
     private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
     private static final String HERE = "PWD";
     private static final int CHAIN_MAX = 100;
+    private static final int COMPLAINTS_MAX = 100;
     static final List<String> TOP =
             List.of("version", "name", "services", "volumes", "networks", "configs", "secrets", SECTION);
 
@@ -51,22 +57,21 @@ record ComposeFile(
         return read(sources, environment, Optional.empty());
     }
 
-    /** @param toDo gets the missing paths and unsupported settings, which are then no error */
+    /** @param toDo gets the missing paths and variables and the settings that a run rejects, which are then no error */
     static ComposeFile read(Sources sources, Map<String, String> environment, Optional<Consumer<String>> toDo) {
         Path folder = sources.folder();
         Set<String> referenced = ConcurrentHashMap.newKeySet();
         Map<String, String> known = known(sources, environment, referenced);
+        Optional<EnvExample> example = toDo.flatMap(any -> EnvExample.of(folder.resolve(".env")));
+        Set<String> assumed =
+                new HashSet<>(example.map(found -> found.variables().keySet()).orElse(Set.of()));
+        assumed.removeAll(known.keySet());
+        example.ifPresent(found -> found.variables().forEach(known::putIfAbsent));
         String name = projectName(sources, known);
         known.put(PROJECT_NAME, name);
-        Variables variables = new Variables(known);
+        Variables variables = toDo.isPresent() ? new Variables(known).lenient() : new Variables(known);
         Reading reading = new Reading(project -> variables.with(project::variable));
-        try {
-            Project project = new Project(name, folder, known, referenced::add, toDo);
-            Setting top = sources.read(project, reading);
-            requireServices(top);
-            top.allow(TOP);
-            return new ComposeFile(project, top, services(top, project), variables.missing(), referenced);
-        } catch (IllegalArgumentException e) {
+        UnaryOperator<IllegalArgumentException> explained = e -> {
             String complaint = String.valueOf(e.getMessage());
             // The complaint may quote a value.
             referenced.forEach(variable -> Secrets.addSetting(variable, known.getOrDefault(variable, "")));
@@ -74,9 +79,50 @@ record ComposeFile(
             List<String> empty = variables.missing().stream()
                     .filter(variable -> reading.line(complaint).matches(".*\\$\\{?" + variable + "\\b.*"))
                     .toList();
-            throw empty.isEmpty()
+            return empty.isEmpty()
                     ? e
                     : new IllegalArgumentException(complaint + " (no value: " + String.join(", ", empty) + ")", e);
+        };
+        try {
+            Set<String> blocking = new LinkedHashSet<>();
+            Project project = new Project(name, folder, known, referenced::add, toDo.map(any -> blocking::add));
+            Setting top = sources.read(project, reading);
+            requireServices(top);
+            top.allow(TOP);
+            if (toDo.isPresent()) {
+                example.filter(any -> !Collections.disjoint(assumed, referenced))
+                        .ifPresent(found -> toDo.get().accept(found.toDo()));
+                top = usable(
+                        top,
+                        project,
+                        e -> toDo.get()
+                                .accept(String.valueOf(
+                                        Secrets.mask(explained.apply(e)).getMessage())));
+                blocking.clear();
+            }
+            ComposeFile file = new ComposeFile(project, top, services(top, project), variables.missing(), referenced);
+            toDo.ifPresent(blocking::forEach);
+            return file;
+        } catch (IllegalArgumentException e) {
+            throw explained.apply(e);
+        }
+    }
+
+    /** The file without the details that a run rejects. Each of them is reported. */
+    private static Setting usable(Setting top, Project project, Consumer<IllegalArgumentException> report) {
+        Setting rest = top;
+        List<IllegalArgumentException> complaints = new ArrayList<>();
+        while (true) {
+            try {
+                services(rest, project);
+                complaints.forEach(report);
+                return rest;
+            } catch (IllegalArgumentException e) {
+                complaints.add(e);
+                rest = rest.withoutCauseOf(e)
+                        .filter(any -> complaints.size() <= COMPLAINTS_MAX)
+                        .orElseThrow(() -> complaints.get(0));
+            }
         }
     }
 

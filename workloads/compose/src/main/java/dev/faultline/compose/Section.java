@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +51,16 @@ public final class Section {
         });
         String before = WrittenText.of(path, name);
         Setting written = sources.read(file.project(), new Reading(any -> text -> text));
+        // A name in lower case is usually meant for a shell in the container.
+        List<String> unset = file.missing().stream()
+                .filter(variable -> variable.matches("[A-Z_\\d]{2,}"))
+                .toList();
+        if (!unset.isEmpty()) {
+            problems.add("set these variables in .env or in the shell, unless they may be empty: "
+                    + String.join(", ", unset) + ".");
+        }
         String toDo = problems.stream()
+                .map(problem -> problem.replaceAll("\\R", " ").replace(name + ":", "line "))
                 .map(problem -> "  # To do: " + problem.replace(file.project().path(".") + "/", "./") + "\n")
                 .collect(Collectors.joining());
         if (toDo.contains(" not found: ")) {

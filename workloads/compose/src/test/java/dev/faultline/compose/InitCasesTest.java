@@ -65,6 +65,8 @@ class InitCasesTest {
                         + " client: jdbc:mariadb://{host}:{port}/test?user=root options: {isolation: repeatable-read}",
                 "sharded-mongodb | entry: router groups:"
                         + " router: nodes: [router1, router2] port: 27017 quorum: 1 calls: [config, east, west]"
+                        + " once: early: true command: sets up config/config1:27019,config2:27019"
+                        + " east/east-a:27018,east-b:27018 west/west-a:27020,west-b:27020"
                         + " config: nodes: [config1, config2] port: 27019 quorum: majority"
                         + " east: nodes: [east-a, east-b] port: 27018 quorum: majority leader: isMaster at 27018"
                         + " west: nodes: [west-a, west-b] port: 27020 quorum: majority leader: isMaster at 27020 client: mongodb://{host}:{port}",
@@ -82,6 +84,7 @@ class InitCasesTest {
         String section = Section.addTo(file, name, Map.of());
 
         assertThat(section.replaceAll("(?<=once: )\\|(?:\n {4}.*)+", "SCRIPT")
+                        .replaceAll("(?<=command: )\\|\n.*\n +set -- (.*)(?:\n {10}.*)+", "sets up $1")
                         .lines()
                         .map(line ->
                                 line.replaceFirst("(?<=\\S)  # Guess: .*", "").strip())

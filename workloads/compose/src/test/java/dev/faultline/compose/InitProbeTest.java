@@ -41,6 +41,8 @@ class InitProbeTest {
         a.js | app.get('/items', requireAuth, list) ~ app.get('/items/:id', one) ~ app.get('/reset', f) | {path}
         a.js | const users = require('./routes/users') ~ app.use('/api/users', users) | /api/users/
         a.js | const users = require('./routes/users') ~ app.use(PREFIX, users) | {path}
+        a.js | app.get('/a', (req, res) => find(req.query.id)) ~ app.get('/items', list) | /items
+        main.go | func main() { ~ r.Mount("/api", api) ~ r.Get("/healthz", live) | /healthz
         a.js | http.createServer((req, res) => res.end('hello')) | /
         a.py | r = APIRouter(prefix="/v1") ~ @r.get("/items") ~ def f(): ~ app.include_router(r, prefix="/api") | /api/v1/items
         a.py | @app.route("/", methods=["POST"]) ~ def f(): | {path}

@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class InitRulesTest {
         an unknown login | m: {image: mongo, command: --replSet rs --keyFile /k} | # Fill in the settings user and password
         a replica set that nothing initiates | m: {image: mongo, command: --replSet rs} | printjson(rs.initiate({_id: "rs", members
         a password without a value | es: {image: elasticsearch, environment: ['ELASTIC_PASSWORD=${PW}', xpack.security.http.ssl.enabled=true]} \
-          | client: https://{host}:{port}/_cluster/health END
+          | client: https://{host}:{port}/_cluster/health user: elastic password: {service: es, variable: ELASTIC_PASSWORD} END
         Patroni's own port | pg: {image: patroni, environment: ['PATRONI_RESTAPI_LISTEN=0.0.0.0:8001']} | {host}:8001/leader
         a product by its port | store: {image: acme/store, expose: [5432]} | client: jdbc:postgresql
         a product by its command | store: {image: acme/store, command: /bin/etcd} | client: etcd://
@@ -152,13 +153,15 @@ class InitRulesTest {
         a step that needs Docker | q1: {image: rabbitmq}, q2: {image: rabbitmq}, \
           setup: {image: bash, command: sh /join.sh, volumes: ['./join.sh:/join.sh']} | See join.sh, which a run does not execute.
         a health check that needs the setup | m: {image: mongo, command: --replSet rs, healthcheck: {test: mongosh --eval rs.status()}} \
-          | but m is ready only after the setup
+          | once: early: true command:
         a command for a group | api: {image: a/api, expose: [80], depends_on: [c]}, c: {image: cockroach, command: start --join c} \
           | set -- c:26257; cockroach init --insecure --host=$$1 # To do: replace
         routers that wait for the setup | s: {image: mongo, command: --shardsvr --replSet a}, r: {image: mongo, command: mongos --configdb c} \
-          | client: mongodb://{host}:{port} # To do: add a service without depends_on
+          | client: mongodb://{host}:{port} # To do: add the setting once, with early: true
         a setup that waits for the routers | r: {image: mongo, command: mongos --configdb c}, setup: {image: mongo, depends_on: [r]} \
-          | but r is ready only after the setup
+          | client: mongodb://{host}:{port} # Guess: the setup connects the servers, although init found no command for that. once: {service: setup} END
+        a setup that waits for nothing | r: {image: mongo, command: mongos --configdb c}, setup: {image: mongo, command: 'mongosh r:27017'} \
+          | once: {service: setup, early: true}
         replicas of MySQL | primary: {image: mysql, command: --server-id=1}, replica: {image: mysql, command: --server-id=2} \
           | for node in replica:3306; do
         two primaries | primary1: {image: mysql, command: --server-id=1}, primary2: {image: mysql, command: --server-id=2} | # To do: add the
@@ -188,9 +191,45 @@ class InitRulesTest {
         Traefik's dashboard | lb: {image: traefik, labels: ['traefik.frontend.rule=Host:lb.test']}, \
           app: {image: whoami, labels: ['traefik.frontend.rule=Host:app.test']} | Host: app.test
         an application with TLS | api: {image: a/api, expose: [81], environment: [SERVER_SSL_ENABLED=true]} | client: https://
+        a required variable | db: {image: postgres, environment: ['POSTGRES_PASSWORD=${PW:?}']} \
+          | # To do: set these variables in .env or in the shell, unless they may be empty: PW. nodes: [db]
+        a port without a value | r: {image: redis, ports: ['${PORT}:${PORT}']} | not ":" (no value: PORT)
+        an image without a value | redis: {image: '${IMAGE}'} | client: redis://
+        a setting that a run rejects | r: {image: redis, networks: {n: {ipv6_address: '::2'}}} \
+          | # To do: line 1: services.r.networks.n.ipv6_address: is not supported
+        an example of an env file | db: {image: postgres, env_file: db.env} | shop?user=postgres password: {service: db
+        a sharded cluster that nothing sets up | s: {image: mongo, command: --shardsvr --replSet a}, \
+          c: {image: mongo, command: --configsvr --replSet c}, r: {image: mongo, command: 'mongos --configdb c/c:27019'} \
+          | set -- c/c:27019 a/s:27018 for set
+        brokers with one cookie | q1: &q {image: rabbitmq, environment: [RABBITMQ_ERLANG_COOKIE=c]}, q2: {<<: *q, hostname: two} \
+          | set -- q1 two; first
+        a step for each group | api: {image: a/api, expose: [80], depends_on: [db, k]}, db: {image: mysql}, k: {image: kafka}, \
+          db-init: {image: a/i, depends_on: [db]}, k-init: {image: a/j, depends_on: [k]} | port: 3306 once: {service: db-init} k:
+        a step with a tool's name | m: {image: mongo, command: --replSet rs}, shell: {image: mongo, command: mongosh m --eval rs.initiate} \
+          | once: {service: shell}
+        TLS with a mounted authority | m: {image: mongo, command: --replSet rs --tlsMode requireTLS --tlsCAFile /tls/ca.pem, \
+          volumes: ['./certs:/tls']} | tls: {ca-file: 'certs/ca.pem'} client: mongodb
+        TLS without an authority | m: {image: mongo, command: --replSet rs --tlsMode requireTLS} | # To do: add the setting tls
+        a user without a database | m: {image: mysql/mysql-server, environment: [MYSQL_USER=u]} | # To do: set MYSQL_ROOT_HOST
+        replicas with a coordinator | c1: {image: clickhouse}, c2: {image: clickhouse}, z: {image: zookeeper} | quorum: 1 calls: [z]
+        Bitnami's Elasticsearch | es: {image: 'bitnami/elasticsearch:8', environment: [ELASTICSEARCH_PASSWORD=pw]} \
+          | 9300 client: http://{host}:{port}/_cluster/health user: elastic
+        a replica of one of two databases | a-primary: {image: postgres, environment: [POSTGRES_DB=a]}, \
+          a-replica: {image: postgres, depends_on: [a-primary]}, b-primary: {image: postgres, environment: [POSTGRES_DB=b]} \
+          | nodes: [a-primary, a-replica] port
+        a watchdog | db: {image: postgres}, postgres-watchdog: {build: web, depends_on: [db]} | without faults: postgres-watchdog.
+        a mount of the whole project | api: {build: web, ports: [8000], volumes: ['.:/app']}, app: {image: a/b} \
+          | without faults: app. nodes: [api]
+        a debugger's port | api: {build: web, ports: [5005], environment: ['OPTS=-agentlib:jdwp', PORT=81]} | port: 81
+        a balancer that is built separately | lb: {image: a/lb, depends_on: [shop]}, shop: {image: a/shop} | nodes: [shop] port: 5001
+        dependencies are no data | api: {build: web, ports: [8000], volumes: [/database/node_modules]} | port: 8000 # To do: replace
+        Redis Cluster by an announcement | r: {image: redis, command: --cluster-announce-hostname r} | a sharded cluster
         nothing but tools | grafana: {image: grafana/grafana} | # To do: choose the nodes.
         """)
     void the_section_follows_from_the_services(String rule, String services, String expected) throws IOException {
+        write("db.env.example", "POSTGRES_DB=shop\nPOSTGRES_PASSWORD=pw\n");
+        write("certs/ca.pem", "");
+        write("front/nginx.conf", "upstream a {\nserver shop:5001;\n}\n");
         write("all.env", "DB_HOST=db\nMQ_HOST=mq\n");
         write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
         write("web/Dockerfile", "FROM python\nEXPOSE 8000\n");
@@ -245,6 +284,20 @@ class InitRulesTest {
         assertThat(section("shop: {build: shop}, stock: {build: stock}, mail: {image: a/mail}"))
                 .contains("nodes: [shop] port: 8081 calls: [stock]")
                 .contains("port: 4001");
+    }
+
+    @Test
+    void an_example_stands_in_for_the_projects_variables() throws IOException {
+        write(".env.example", "PORT=7000\n");
+
+        assertThat(section("r: {image: redis, command: '--port ${PORT:?}'}"))
+                .contains("# To do: copy ./.env.example to ./.env")
+                .contains("port: 7000");
+    }
+
+    @Test
+    void a_file_that_describes_no_container_is_rejected() {
+        assertThatThrownBy(() -> section("r: {imag: redis}")).hasMessageContaining("imag");
     }
 
     @Test

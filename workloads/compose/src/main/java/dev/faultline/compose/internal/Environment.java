@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,11 @@ public final class Environment {
         Path path = named.path();
         if (!Files.exists(path)) {
             if (alone || file.get("required", Setting::yes).orElse(true)) {
-                named.blocksRun("file not found: " + path);
+                Optional<EnvExample> example = named.project().toDo().flatMap(any -> EnvExample.of(path));
+                example.ifPresentOrElse(
+                        found -> named.project().toDo().orElseThrow().accept(found.toDo()),
+                        () -> named.blocksRun("file not found: " + path));
+                example.ifPresent(found -> variables.putAll(found.variables()));
             }
             return;
         }

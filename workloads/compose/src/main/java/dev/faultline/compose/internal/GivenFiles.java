@@ -80,9 +80,10 @@ public final class GivenFiles {
     }
 
     private Path file(Setting declared) {
-        declared.get("external", Setting::yes).filter(external -> external).ifPresent(external -> {
-            throw declared.need("external").wrong("is not supported: use file or content instead");
-        });
+        if (declared.get("external", Setting::yes).orElse(false)) {
+            declared.need("external").blocksRun("is not supported: use file or content instead");
+            return declared.project().path(declared.name());
+        }
         declared.allow(List.of("file", "content", "environment", "name", "external", "labels", "template_driver"));
         Optional<Setting> file = declared.get("file");
         if (file.isPresent()) {
@@ -96,8 +97,11 @@ public final class GivenFiles {
         String text = variable.isPresent()
                 ? Optional.ofNullable(
                                 variable.get().project().variable(variable.get().text()))
-                        .orElseThrow(() -> variable.get()
-                                .wrong("variable " + variable.get().text() + " is not set"))
+                        .orElseGet(() -> {
+                            variable.get()
+                                    .blocksRun("variable " + variable.get().text() + " is not set");
+                            return "";
+                        })
                 : declared.get("content")
                         .orElseThrow(() -> declared.wrong("needs one of file, content and environment"))
                         .text();

@@ -74,9 +74,8 @@ public final class ServiceImage {
         // An unset variable leaves a setting empty, which Compose takes as absent.
         Optional<Setting> image = service.get("image")
                 .filter(name -> !name.text().isEmpty() || service.get("build").isEmpty());
-        image.filter(name -> !REFERENCE.matcher(name.text()).matches()).ifPresent(name -> {
-            throw name.wrong("\"" + name.text() + "\" is not a valid image name");
-        });
+        image.filter(name -> !REFERENCE.matcher(name.text()).matches())
+                .ifPresent(name -> name.blocksRun("\"" + name.text() + "\" is not a valid image name"));
         Optional<Setting> build = service.get("build");
         if (image.isEmpty() && build.isEmpty()) {
             throw service.wrong("needs image or build");

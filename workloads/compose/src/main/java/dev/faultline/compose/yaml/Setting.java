@@ -62,7 +62,40 @@ public final class Setting {
 
     /** The complaint about it. */
     public IllegalArgumentException wrong(String what) {
-        return new IllegalArgumentException(place() + ": " + (path.isEmpty() ? "" : path + ": ") + what);
+        return new Mistake(path, place() + ": " + (path.isEmpty() ? "" : path + ": ") + what);
+    }
+
+    /** A complaint that knows its setting. */
+    private static final class Mistake extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+        private final String path;
+
+        Mistake(String path, String message) {
+            super(message);
+            this.path = path;
+        }
+    }
+
+    /** This file without the setting that a complaint is about; empty unless that is a detail of a service, volume or the like. */
+    public Optional<Setting> withoutCauseOf(IllegalArgumentException complaint) {
+        return complaint instanceof Mistake mistake ? without(mistake, 1).map(Setting::top) : Optional.empty();
+    }
+
+    /** @param depth of the settings in this one */
+    private Optional<Piece> without(Mistake mistake, int depth) {
+        List<Setting> parts = hasEntries() ? entries() : isList() ? items() : List.of();
+        for (Setting part : parts) {
+            boolean cause = part.path.equals(mistake.path) && depth > 2;
+            Optional<Piece> changed =
+                    cause || !mistake.path.startsWith(part.path) ? Optional.empty() : part.without(mistake, depth + 1);
+            if (cause || changed.isPresent()) {
+                Map<String, Piece> rest = new LinkedHashMap<>();
+                parts.forEach(other -> rest.put(other.name, other.piece));
+                changed.ifPresentOrElse(inner -> rest.put(part.name, inner), () -> rest.remove(part.name));
+                return Optional.of(piece.holding(isList() ? List.copyOf(rest.values()) : rest));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Throws the complaint, unless the project collects what the user must change. */
@@ -237,8 +270,10 @@ public final class Setting {
     public void allow(Collection<String> names) {
         for (Setting entry : entries()) {
             if (!names.contains(entry.name) && !entry.name.startsWith("x-")) {
-                throw new IllegalArgumentException(Words.unknown(entry.where(), "setting", entry.name, names)
-                        .getMessage());
+                throw new Mistake(
+                        entry.path,
+                        String.valueOf(Words.unknown(entry.where(), "setting", entry.name, names)
+                                .getMessage()));
             }
         }
     }

@@ -21,6 +21,7 @@ public final class Variables implements UnaryOperator<String> {
 
     private final Function<String, @Nullable String> values;
     private final Set<String> missing;
+    private final boolean lenient;
 
     public Variables(Map<String, String> values) {
         this(Map.copyOf(values)::get);
@@ -28,12 +29,18 @@ public final class Variables implements UnaryOperator<String> {
 
     /** @param values looks up a variable; null where it is not set */
     public Variables(Function<String, @Nullable String> values) {
-        this(values, new TreeSet<>());
+        this(values, new TreeSet<>(), false);
     }
 
-    private Variables(Function<String, @Nullable String> values, Set<String> missing) {
+    private Variables(Function<String, @Nullable String> values, Set<String> missing, boolean lenient) {
         this.values = values;
         this.missing = missing;
+        this.lenient = lenient;
+    }
+
+    /** The same, except that a required variable without a value is only {@linkplain #missing missing}. */
+    public Variables lenient() {
+        return new Variables(values, missing, true);
     }
 
     /** Others, for a file that has its own; what is missing there is told here as well. */
@@ -43,7 +50,7 @@ public final class Variables implements UnaryOperator<String> {
 
     /** The same with a lookup. */
     public Variables with(Function<String, @Nullable String> others) {
-        return new Variables(others, missing);
+        return new Variables(others, missing, lenient);
     }
 
     /** Names that had no value and no default, for which nothing was filled in. */
@@ -121,6 +128,10 @@ public final class Variables implements UnaryOperator<String> {
             case '-' -> there ? String.valueOf(value) : filled(word, depth);
             case '+' -> there ? filled(word, depth) : "";
             case '?' -> {
+                if (!there && lenient) {
+                    missing.add(name);
+                    yield "";
+                }
                 if (!there) {
                     throw new IllegalArgumentException("variable " + name + " is required"
                             + (word.isEmpty() ? "" : ": " + filled(word, depth)) + " (set it, or add it to .env)");

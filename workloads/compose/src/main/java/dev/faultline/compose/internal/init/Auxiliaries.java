@@ -17,7 +17,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             + "|prometheus|pushgateway|alertmanager|cadvisor|promtail|logstash|beat|fluent|jaeger|zipkin|dashboard"
             + "|kouncil|kafdrop|akhq|debezium|ksql|migrat|sidekick|toxiproxy|portainer|mail(?:hog|pit|dev|catcher)"
             + "|certbot|letsencrypt|cerebro|barman|pgbadger|backrest|pgweb|navigator|control-center|conduktor|kowl"
-            + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|visualizer|registrator|reaper"
+            + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|watchdog|visualizer|registrator|reaper"
             + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq"
             + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload|terraform|adapter");
 
@@ -77,18 +77,20 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** Whether it seems to set up running nodes and exit, and no service waits for it. */
     boolean isSetup(Clues service) {
+        return (SETUP.matcher(service.name()).find()
+                        || (isScript(service)
+                                && !isCalled(service, LIKELY_TOOL)
+                                && (!isCalled(service, TOOL) || service.name().matches(".*(?:migrat|mc|flyway).*"))))
+                && exitsUnawaited(service);
+    }
+
+    boolean exitsUnawaited(Clues service) {
         boolean restarts = service.service()
                 .at()
                 .get("restart", Setting::text)
                 .orElse("no")
                 .matches("always|unless.*");
-        return (SETUP.matcher(service.name()).find()
-                        || (isScript(service)
-                                && !isCalled(service, LIKELY_TOOL)
-                                && (!isCalled(service, TOOL) || service.name().matches(".*(?:migrat|mc|flyway).*"))))
-                && !service.says(STAYS)
-                && !restarts
-                && needs(service).findAny().isEmpty();
+        return !service.says(STAYS) && !restarts && needs(service).findAny().isEmpty();
     }
 
     private boolean isLikelyTool(Clues service) {

@@ -31,7 +31,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
 
     private void addProbe() {
         if (isSecure()) {
-            lines.comment("To do: add the setting tls, with the server's name and the certificate of its authority.");
+            new TlsDraft(guess.entry().first(), lines).write();
         }
         lines.comment(PROBE_ONLY);
         Optional<Probe> probe = Probe.of(guess);
@@ -57,6 +57,9 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private void addKnown(Tier served, String url) {
         if (served.setting("caveat-when").isEmpty() || served.allMatch("caveat-when")) {
             served.setting("caveat").ifPresent(caveat -> lines.comment("To do: " + caveat));
+        }
+        if (served.matches("tls-when") && !served.allMatch("caveat-when")) {
+            new TlsDraft(served.primary(), lines).write();
         }
         if (served.matches("old-when")) {
             lines.comment(

@@ -50,7 +50,10 @@ final class ConfigFiles {
                 boolean configures = CONFIG_DIRECTORY.matcher(mount.target()).find();
                 String names =
                         mount.target().contains("initdb") ? SCRIPT : configures ? SETTINGS + "|.*\\.json" : CONFIG;
-                files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names));
+                // A mount of the whole project has the other services' files too.
+                if (configures || !service.project().path(".").startsWith(mount.path())) {
+                    files.addAll(inDirectory(mount.path(), configures ? 2 : 1, names));
+                }
                 scripts.addAll(scripts(mount.path()));
             }
         }
@@ -74,12 +77,31 @@ final class ConfigFiles {
             // An image that is built separately often has its sources in a directory with the service's name.
             files.addAll(inDirectory(service.project().path(service.name()), 1, CONFIG));
         }
+        if (context.isEmpty() && files.isEmpty()) {
+            ofOwnBalancer(service).ifPresent(files::add);
+        }
         addExecuted(scripts, command, files);
         files.stream()
                 .filter(file -> file.toString().endsWith(".sh"))
                 .toList()
                 .forEach(script -> addExecuted(scripts, read(script), files));
         return files.stream().distinct().toList();
+    }
+
+    /** The configuration in a balancer's own image is the one that has the addresses of all that it depends on. */
+    private static Optional<Path> ofOwnBalancer(Setting service) {
+        List<String> needs = service.get("depends_on")
+                .map(all -> all.hasEntries()
+                        ? all.entries().stream().map(Setting::name).toList()
+                        : all.texts())
+                .orElse(List.of());
+        String image = service.get("image", Setting::text).orElse("");
+        return needs.isEmpty() || !image.matches(".*/.*(?:\\blb\\b|balancer|nginx|proxy).*")
+                ? Optional.empty()
+                : inDirectory(service.project().path("."), 3, CONFIG).stream()
+                        .filter(file ->
+                                needs.stream().allMatch(name -> read(file).contains(" " + name + ":")))
+                        .findFirst();
     }
 
     /** The top level is listed on its own, because a subdirectory may be unreadable or large. */

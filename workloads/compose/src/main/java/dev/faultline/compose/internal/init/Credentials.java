@@ -165,7 +165,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
                 .map(match -> new Configured(file, pattern, match.group(1)));
     }
 
-    private static String inQuotes(String text) {
+    static String inQuotes(String text) {
         return "'" + text.replace("'", "''").replace("$", "$$") + "'";
     }
 
@@ -188,7 +188,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
         return Stream.of(filledIn, passwordVariables(client).stream(), Stream.of(EMBEDDED), likely)
                 .flatMap(names -> names)
                 .filter(name -> !given.getOrDefault(name, "").isEmpty()
-                        || (inline.containsKey(name) && !isBesideUrl())
+                        || inline.containsKey(name)
                         || given.getOrDefault(name + "_FILE", "").startsWith("/run/secrets/"))
                 .findFirst();
     }

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * Finds the paths on which a program answers a GET without a login. A route whose prefix is not clear is left out.
  *
  * @param files the program's source code, without comments
+ * @param strict whether to leave out the routes whose handlers read any parameter or header of the request
  */
-record Endpoints(Map<Path, String> files) {
+record Endpoints(Map<Path, String> files, boolean strict) {
     private static final int NESTING_MAX = 3;
     private static final int HANDLER_MAX = 600;
     private static final String TEXT = "[\"'`]([^\"'`\\s]*)[\"'`]";
@@ -56,15 +57,17 @@ record Endpoints(Map<Path, String> files) {
     private static final Pattern DEMANDS = Pattern.compile(
             "(?is)(?:query|headers?|args|cookies|session)\\b.{0,200}(?:\\b40[013]\\b|BadRequest|Unauthorized)"
                     + "|Depends\\(\\w*(?:user|auth|token|key)|redirect|def \\w+\\((?!\\w*id:)\\w+: (?:str|int)[,)]|\\A, (?:async )?\\(string ");
+    private static final Pattern READS = Pattern.compile(
+            "(?i)\\b(?:req\\w*|c|ctx|url)\\.(?:query|args|GET\\b|header|cookies|session|body)|FormValue|searchParams|\\bQuery\\(\\.\\.\\.");
     private static final Pattern HEALTH_SETTING =
             Pattern.compile("(?m)^\\w*HEALTH\\w*_(?:PATH|ROUTE|ENDPOINT)=(/\\S*)");
     private static final Pattern PERMITTED = Pattern.compile("Matchers\\((?!HttpMethod.P)([^)]*)\\)\\s*\\.permitAll");
 
-    static List<String> in(List<Path> sources, String settings) {
+    static List<String> in(List<Path> sources, String settings, boolean strict) {
         Map<Path, String> files = new LinkedHashMap<>();
         sources.forEach(file -> files.put(
                 file, ConfigFiles.read(file).replace("\r", "").replaceAll("(?m)^[ \\t]*+(?://|#(?!\\[)|/?\\*).*", "")));
-        return new Endpoints(files).all(settings);
+        return new Endpoints(files, strict).all(settings);
     }
 
     private List<String> all(String settings) {
@@ -115,7 +118,7 @@ record Endpoints(Map<Path, String> files) {
         boolean top =
                 !nested || MAIN.matcher(text).find() || name.matches(".*(?:routes/\\w+\\.php|routes\\.rb|urls\\.py)");
         int end = first(NESTS, text)
-                .filter(match -> !match.group().contains("register"))
+                .filter(match -> !has("register|Mount|nest", match.group()))
                 .map(MatchResult::start)
                 .orElse(text.length());
         String base = name.endsWith("routes/api.php") ? "/api" : included(file, 0);
@@ -164,8 +167,9 @@ record Endpoints(Map<Path, String> files) {
                         .findFirst())
                 .map(match -> match.group(1).replaceFirst("(?s)\\n[^\\s)].*", ""))
                 .orElse("");
-        return DEMANDS.matcher(inline.replaceFirst("(?s)\\n\\s*(?:@|\\[Http|\\w+\\.\\w+\\(.[/]).*", "") + named)
-                .find();
+        String handler = inline.replaceFirst("(?s)\\n\\s*(?:@|\\[Http|\\w+\\.\\w+\\(.[/]).*", "") + named;
+        return DEMANDS.matcher(handler).find()
+                || (strict && READS.matcher(handler).find());
     }
 
     /** The line after a decorator belongs to the route. A route for several methods may include GET. */

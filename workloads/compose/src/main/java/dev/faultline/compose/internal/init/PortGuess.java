@@ -58,6 +58,9 @@ record PortGuess(int number, boolean doubtful) {
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
         return Stream.of(set, dialed, routed, both, dialedInCode, published, listens, service.ports(), variables)
+                .map(ports -> ports.stream()
+                        .filter(port -> !isDebugger(port, service))
+                        .toList())
                 .filter(ports -> !ports.isEmpty())
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))
@@ -65,6 +68,10 @@ record PortGuess(int number, boolean doubtful) {
                 .or(() -> Stream.concat(usual.stream(), Clues.ports(IN_CODE, service.code()).stream())
                         .findFirst()
                         .map(port -> new PortGuess(port, true)));
+    }
+
+    private static boolean isDebugger(int port, Clues service) {
+        return port == 9229 || (port == 5005 && service.text().contains("jdwp"));
     }
 
     /** The values of variables such as {@code UVICORN_PORT}, unless they seem to belong to another server. */

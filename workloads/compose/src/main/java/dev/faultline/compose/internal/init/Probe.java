@@ -131,12 +131,14 @@ record Probe(String path, String host, String evidence, int rank) {
                 .filter(Tier::isApplication)
                 .allMatch(other -> other.equals(tier)
                         || (other.first().fullImage().equals(service.fullImage()) && !service.isBuilt()));
-        List<String> paths = Stream.concat(Stream.of(service.sources()), service.otherSources(alone))
+        List<Path> program = Stream.concat(Stream.of(service.sources()), service.otherSources(alone))
                 .filter(sources -> !tier.isStore() && !tier.isStatic())
-                .map(sources -> Endpoints.in(sources, service.text()))
-                .filter(found -> !found.isEmpty())
+                .filter(sources -> !Endpoints.in(sources, service.text(), false).isEmpty())
                 .findFirst()
                 .orElse(List.of());
+        String settings = tier.isStore() || tier.isStatic() ? "" : service.text();
+        List<String> paths = Endpoints.in(program, settings, false);
+        List<String> plain = Endpoints.in(program, settings, true);
         // Django rejects the address of a container as the Host.
         String host =
                 Endpoints.has("ALLOWED_HOSTS=(?!.*\\*).*localhost", service.text() + service.code()) ? "localhost" : "";
@@ -151,7 +153,7 @@ record Probe(String path, String host, String evidence, int rank) {
                             ? ROUTE - 2
                             : PLAIN.matcher(path).matches() ? ROUTE - 1 : BUILT_IN.contains(path) ? FILE : ROUTE;
                     return filled.equals(path)
-                            ? Stream.of(new Probe(path, host, evidence, rank))
+                            ? Stream.of(new Probe(path, host, evidence, plain.contains(path) ? rank : ROUTE + 1))
                             : Stream.of(new Probe(filled, host, evidence + ", and a script inserts the id 1", SEEDED))
                                     .filter(probe -> guess.mentions(List.of("insert into", "insertMany")));
                 });

@@ -1,12 +1,13 @@
 package dev.faultline.compose.internal.init;
 
+import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the setting {@code once}, or a comment on how several servers become one system. */
@@ -16,9 +17,9 @@ final class SetupDraft {
     /** A container cannot run such a script, unless it has the socket of the Docker daemon. */
     private static final Pattern FOR_HOST = Pattern.compile("(?s)\\A(?!.*docker\\.sock).*docker(?:[- ]compose)? exec ");
 
-    /** A health check that fails before the setup, or a router of MongoDB, which opens its port only afterwards. */
+    /** A health check that fails before the setup, or a router, which opens its port only afterwards. */
     private static final Pattern AWAITS_SETUP = Pattern.compile(
-            "(?m)^health .*(?:rs\\.status|isWritablePrimary|\\)\\.ismaster|cluster_state|ready=1)|--configdb");
+            "(?m)^health .*(?:rs\\.status|isWritablePrimary|\\)\\.ismaster|cluster_state|ready=1)|--configdb|^configDB:|^image .*mysql-router");
 
     private static final String PRIMARY = "(?i).*(?:master|primary|source|main).*";
     private static final Pattern INSTRUCTIONS = Pattern.compile("(?i).*\\.(?:sh|bash|bat|ps1|py|js|sql|md)|Makefile");
@@ -30,6 +31,8 @@ final class SetupDraft {
     private final List<Tier> open;
 
     private final List<Clues> steps;
+    /** The steps that a group's setting {@code once} names. */
+    private final List<Clues> placed = new ArrayList<>();
 
     SetupDraft(Guess guess, Lines lines) {
         this.guess = guess;
@@ -37,43 +40,83 @@ final class SetupDraft {
         this.clusters = guess.tiers().stream()
                 .filter(tier -> needsStep(tier) || (tier.isStore() && tier.containers() > 1))
                 .toList();
-        this.open = clusters.stream().filter(tier -> !isSetUp(tier)).toList();
-        this.steps = guess.setupSteps().stream()
+        List<Tier> unconnected =
+                clusters.stream().filter(tier -> !isSetUp(tier)).toList();
+        this.open = unconnected.stream()
+                .filter(tier -> unconnected.stream()
+                        .noneMatch(router -> router.calls.contains(tier)
+                                && router.setting("once").orElse("").contains("{clusters}")))
+                .toList();
+        this.steps = Stream.concat(
+                        guess.setupSteps().stream(), guess.others().stream().filter(this::connectsServers))
+                .distinct()
                 .filter(step -> !step.says(FOR_HOST))
                 .filter(step -> open.isEmpty() || open.stream().anyMatch(tier -> mayConnect(step, tier)))
                 .toList();
     }
 
-    /** Adds the product's usual command to a group. Half of a setup, such as shards without a router, is of no use. */
+    /** Whatever its name is, it has the command that forms a cluster, and then exits. */
+    private boolean connectsServers(Clues service) {
+        return service.service().ports().isEmpty()
+                && guess.auxiliaries().contains(service)
+                && guess.auxiliaries().exitsUnawaited(service)
+                && clusters.stream().anyMatch(tier -> has(service.text(), tier.words("set-up-with")));
+    }
+
+    /**
+     * Adds one of several steps to a group, or else the product's usual command. Half of a setup, such as shards
+     * without a router, is of no use.
+     */
     void addCommand(Tier tier) {
-        if (steps.isEmpty()
+        if (steps.size() > 1 && guess.tiers().size() > 1) {
+            steps.stream()
+                    .filter(step -> !placed.contains(step) && mayConnect(step, tier))
+                    .findFirst()
+                    .ifPresent(this::addStep);
+        } else if (steps.isEmpty()
                 && open.contains(tier)
                 && open.stream().allMatch(one -> command(one).isPresent())) {
             lines.comment("Guess: no container connects these servers, so this is the usual command for that.");
-            lines.block("once", command(tier).orElseThrow());
+            if (isAwaited()) {
+                lines.nest("once", () -> {
+                    lines.stated("early", "true");
+                    lines.block("command", command(tier).orElseThrow());
+                });
+            } else {
+                lines.block("once", command(tier).orElseThrow());
+            }
         }
+    }
+
+    private void addStep(Clues step) {
+        String early = isAwaited() && step.service().needs().isEmpty() ? ", early: true" : "";
+        lines.guessed("once", "{service: " + step.name() + early + "}", "it sets up the running nodes and exits.");
+        placed.add(step);
+    }
+
+    /** Whether some node is ready only after the setup. */
+    private boolean isAwaited() {
+        return guess.tiers().stream().flatMap(tier -> tier.members.stream()).anyMatch(node -> node.says(AWAITS_SETUP));
     }
 
     /** Adds what concerns the whole system. */
     void write() {
-        boolean late = steps.isEmpty()
-                ? open.stream().allMatch(tier -> command(tier).isPresent()) && !open.isEmpty()
-                : steps.stream().anyMatch(step -> !step.service().needs().isEmpty());
-        clusters.stream()
-                .filter(tier -> late && tier.first().says(AWAITS_SETUP) && !has(tier.members.stream(), words(tier)))
-                .findFirst()
-                .ifPresent(
-                        tier -> lines.comment(
-                                "To do: a run starts the setup when all nodes are ready, but " + tier.name()
-                                        + " is ready only after the setup. Do the setup in a service without depends_on, or relax the health check."));
         if (!open.isEmpty() && !steps.isEmpty()) {
             lines.comment("Guess: the setup connects the servers, although init found no command for that.");
         }
-        if (steps.size() == 1) {
-            lines.guessed("once", "{service: " + steps.get(0).name() + "}", "it sets up the running nodes and exits.");
-        } else if (!steps.isEmpty()) {
-            lines.comment("Guess: these services do the setup, and the load does not wait for them: "
-                    + steps.stream().map(Clues::name).collect(Collectors.joining(", ")) + ".");
+        if (!steps.isEmpty()) {
+            steps.stream()
+                    .filter(step -> !placed.contains(step))
+                    .max(Comparator.comparing(this::connectsServers))
+                    .ifPresent(this::addStep);
+            List<String> rest = steps.stream()
+                    .filter(step -> !placed.contains(step))
+                    .map(Clues::name)
+                    .toList();
+            if (!rest.isEmpty()) {
+                lines.comment("Guess: these services do the setup, and the load does not wait for them: "
+                        + String.join(", ", rest) + ".");
+            }
         } else if (!open.isEmpty()) {
             open.stream().filter(tier -> command(tier).isEmpty()).findFirst().ifPresent(this::askForStep);
         } else if (!clusters.isEmpty()) {
@@ -121,10 +164,7 @@ final class SetupDraft {
 
     /** The product's usual command. It runs in the first node, and addresses each member by its name. */
     private Optional<String> command(Tier tier) {
-        List<String> addresses = tier.members.stream()
-                .flatMap(member -> PortGuess.of(member, tier, guess.tiers(), guess.services()).stream()
-                        .map(port -> member.name() + ":" + port.number()))
-                .toList();
+        List<String> addresses = addresses(tier);
         if (addresses.size() != tier.containers() || tier.matches("once-unless")) {
             return Optional.empty();
         }
@@ -135,14 +175,39 @@ final class SetupDraft {
                 ? !needsStep(tier)
                         && addresses.get(0).matches(PRIMARY)
                         && replicas.stream().noneMatch(one -> one.matches(PRIMARY))
-                : needsStep(tier) && (!command.contains("{cluster}") || cluster.matches("[\\w.-]+"));
+                : (needsStep(tier) || tier.setting("setup-when").isEmpty())
+                        && (!command.contains("{cluster}") || cluster.matches("[\\w.-]+"));
+        List<String> called = tier.calls.stream()
+                .sorted(Comparator.comparing(
+                        one -> one.product.map(Product::rank).orElse(0)))
+                .filter(one -> addresses(one).size() == one.containers())
+                .flatMap(one ->
+                        one.find("cluster-from").map(name -> name + "/" + String.join(",", addresses(one))).stream())
+                .filter(set -> set.matches("[\\w.,:/-]+"))
+                .toList();
+        if (command.contains("{clusters}") && (called.size() < 2 || called.size() < tier.calls.size())) {
+            return Optional.empty();
+        }
+        List<String> hosts = tier.members.stream()
+                .map(member ->
+                        member.service().at().get("hostname", Setting::text).orElse(member.name()))
+                .toList();
         return Optional.of(command.replace("{addresses}", String.join(" ", addresses))
+                        .replace("{clusters}", String.join(" ", called))
+                        .replace("{hosts}", String.join(" ", hosts))
                         .replace("{primary}", addresses.get(0))
                         .replace("{replicas}", String.join(" ", replicas))
                         .replace("{port}", addresses.get(0).replaceFirst(".*:", ""))
                         .replace("{nodes}", String.valueOf(addresses.size()))
                         .replace("{cluster}", cluster))
                 .filter(filled -> fits && !filled.isEmpty());
+    }
+
+    private List<String> addresses(Tier tier) {
+        return tier.members.stream()
+                .flatMap(member -> PortGuess.of(member, tier, guess.tiers(), guess.services()).stream()
+                        .map(port -> member.name() + ":" + port.number()))
+                .toList();
     }
 
     private void askForStep(Tier tier) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class Tier {
     private static final Pattern DATA = Pattern.compile(".*(data|/lib/|/db|bitnami|storage).*");
     private static final Pattern NO_DATA = Pattern.compile(".*(/docker-entrypoint|conf|certs?|ssl|logs?|backup"
-            + "|init|scripts?|plugins|user_files|/tmp|/etc(/|$)|\\.sock).*");
+            + "|init|scripts?|plugins|node_modules|user_files|/tmp|/etc(/|$)|\\.sock).*");
 
     private static final Pattern TCP = Pattern.compile("mode tcp|stream ?\\{");
     private static final Pattern REPLICATED = Pattern.compile(
@@ -94,7 +94,7 @@ final class Tier {
     /** An application's own database, which has nothing to do with other databases of the same product. */
     private static boolean isStandalone(Clues service, List<Clues> alike, List<Clues> lasting, List<Clues> services) {
         return alike.stream()
-                        .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other))
+                        .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other, alike))
                         .noneMatch(other -> other.stem().equals(service.stem())
                                 || other.refersTo(service)
                                 || service.refersTo(other)
@@ -147,12 +147,19 @@ final class Tier {
         return found;
     }
 
-    private static boolean hasOtherDatabase(Clues one, Clues other) {
-        return one.find(DATABASE).isPresent()
-                && other.find(DATABASE).isPresent()
-                && !one.find(DATABASE).equals(other.find(DATABASE))
+    private static boolean hasOtherDatabase(Clues one, Clues other, List<Clues> alike) {
+        return database(one, alike).isPresent()
+                && database(other, alike).isPresent()
+                && !database(one, alike).equals(database(other, alike))
                 && !one.refersTo(other)
                 && !other.refersTo(one);
+    }
+
+    /** A replica has the database of the server that it refers to. */
+    private static Optional<String> database(Clues server, List<Clues> alike) {
+        return Stream.concat(Stream.of(server), alike.stream().filter(server::refersTo))
+                .flatMap(one -> one.find(DATABASE).stream())
+                .findFirst();
     }
 
     /** @param pools if a balancer lists both services, its configuration decides */

@@ -1,0 +1,55 @@
+package dev.faultline.compose.internal.init;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Writes the setting {@code tls} from the files that a server's settings name and that the project mounts into it. */
+record TlsDraft(Clues server, Lines lines) {
+    private static final String FILE = "[=: ]+\\[?(\\S+\\.(?:pem|crt|cer|key))";
+    private static final Pattern AUTHORITY =
+            Pattern.compile("(?i)(?:ca[-_.]?(?:cert)?[-_.]?(?:file)?|authorities|trustedcas_filepath)" + FILE);
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("(?i)(?:(?<!(?:ca|peer).?)cert[-_]?file|tlscert|CertificateKeyFile|PEMKeyFile)" + FILE);
+    private static final Pattern KEY = Pattern.compile("(?i)(?:(?<!peer.)[-_\\s]key[-_]file|tlskey)" + FILE);
+
+    /** A server may ask for a client's certificate, and usually accepts its own. */
+    void write() {
+        Optional<String> authority = find("ca-file", AUTHORITY);
+        if (authority.isEmpty()) {
+            lines.comment("To do: add the setting tls, with the server's name and the certificate of its authority.");
+            return;
+        }
+        Stream<String> own = find("cert-file", CERTIFICATE).stream()
+                .flatMap(certificate -> Stream.concat(Stream.of(certificate), find("key-file", KEY).stream()));
+        lines.warn("Guess: each server's certificate has the name of its service. If not, add the setting name.");
+        lines.stated(
+                "tls",
+                "{" + String.join(", ", Stream.concat(authority.stream(), own).toList()) + "}");
+    }
+
+    private Optional<String> find(String setting, Pattern pattern) {
+        Path project = server.service().at().project().path(".");
+        return server.find(pattern).stream()
+                .flatMap(named -> ConfigFiles.mounts(server.service().at()).stream()
+                        .filter(mount -> mount.kind().equals("bind"))
+                        .flatMap(
+                                mount -> inside(named, mount.target())
+                                        .flatMap(rest -> ConfigFiles.resolve(mount.path(), rest))
+                                        .stream()))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(file -> setting + ": "
+                        + Credentials.inQuotes(project.relativize(file).toString()));
+    }
+
+    /** The part of a path below a mount. A relative path, such as {@code certs/ca.pem}, may begin with the mount's name. */
+    private static Optional<String> inside(String path, String target) {
+        String start = path.startsWith("/") ? target : target.replaceFirst(".*/", "");
+        return Optional.of(path)
+                .filter(any -> (path + "/").startsWith(start + "/"))
+                .map(any -> "." + path.substring(start.length()));
+    }
+}
