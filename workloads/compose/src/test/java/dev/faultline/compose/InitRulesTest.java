@@ -138,6 +138,7 @@ class InitRulesTest {
         a peer port for each node | es1: {image: elasticsearch, environment: [transport.port=9301]}, es2: {image: elasticsearch} \
           | peer-ports: [9301, 9300]
         a login for NATS | n: {image: nats, volumes: ['./n.conf:/n.conf']} | user: me password: {file: 'n.conf'
+        no route password for NATS | n: {image: nats, volumes: ['./s.conf:/n.conf']} | nats://{host}:{port} END
         PgBouncer's database | p: {image: pgbouncer, environment: [DB_NAME=shop]}, db: {image: postgres} | {port}/shop?
         Consul's agents | s: {image: consul, command: agent -server}, a: {image: consul, command: agent -join s -config-dir /c} | calls: [s]
         a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
@@ -238,6 +239,7 @@ class InitRulesTest {
         write(
                 "n.conf",
                 "cluster {\nauthorization {user: peer, password: no}\n}\nauthorization {user: me, password: pw}\n");
+        write("s.conf", "cluster {\n" + "# A comment.\n".repeat(30) + "authorization {user: peer, password: no}\n}");
         write("README.md", "docker build -t by-hand db\n");
         write("Caddyfile", ":80 {\nreverse_proxy grafana:3000\n}\n");
         write("join.sh", "docker exec q2 rabbitmqctl join_cluster rabbit@q1\n");
