@@ -72,7 +72,7 @@ class ComposeActionsIT {
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(analyzed.code()).isZero();
-        assertThat(run.output()).contains("n1: cut short by kill n1", "its effect was not measured");
+        assertThat(run.output()).contains("db: cut short by kill db", "its effect was not measured");
         assertThat(folder.resolve("ran")).hasContent("n1");
         assertThat(Files.readString(stored.capture("n1"), ISO_8859_1)).contains("POST /v3/kv/compaction");
         assertThat(stored.report()).content().contains("href=\"captures/n1.pcap\"");
