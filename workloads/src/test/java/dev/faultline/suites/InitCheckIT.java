@@ -133,7 +133,8 @@ class InitCheckIT {
 
         assertThat(ended.out())
                 .contains("change: the path in the setting client, or the Host header that a balancer requires")
-                .contains("these paths answer: /");
+                .contains("these paths answer: /")
+                .anyMatch(line -> line.contains("hides outages"));
         assertThat(ended.code()).isOne();
     }
 

@@ -237,6 +237,7 @@ final class StackReport {
         changes.forEach(change -> lines.add("change: " + change));
         if (!passed() && !paths.isEmpty()) {
             lines.add("these paths answer: " + String.join(" ", paths));
+            lines.add("Choose a path that your application serves. One that a balancer answers itself hides outages.");
         }
         return lines;
     }
