@@ -3,6 +3,8 @@ package dev.faultline.workloads.set;
 import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
+import static dev.faultline.harness.generator.Generators.reserve;
+import static dev.faultline.harness.generator.Generators.then;
 import static dev.faultline.harness.generator.Generators.untilOk;
 
 import dev.faultline.checkers.collections.ReplicaChecker;
@@ -36,7 +38,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Every client adds unique elements. Once the cluster has recovered, each client reads the whole set, which must
+ * Every client adds unique elements. Once the cluster has recovered, the clients read the whole set, which must
  * contain every acknowledged element. This identifies each lost write, whereas a register shows only the last one.
  */
 public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
@@ -50,6 +52,11 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
 
     private static final int ATTEMPTS = 5;
     private static final Duration ATTEMPTS_APART = Duration.ofSeconds(1);
+
+    /** More clients than this, as an open loop has, would overload the system if each read the whole set. */
+    private static final int MANY_CLIENTS = 64;
+
+    private static final int FEW_READERS = 8;
 
     @Override
     public String name() {
@@ -111,7 +118,9 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
         Generator reads = Demand.of(options) != Demand.ANY
                 ? untilOk(repeat(read).delay(ATTEMPTS_APART).limit(ATTEMPTS))
                 : once(read);
-        return new UnlessAnswered(eachThread(reads), Settling.onEachNode(shape, reads), false);
+        int readers = shape.clients() > MANY_CLIENTS ? Math.max(FEW_READERS, shape.nodes()) : shape.clients();
+        Generator first = readers < shape.clients() ? reserve(readers, eachThread(reads), then()) : eachThread(reads);
+        return new UnlessAnswered(first, Settling.onEachNode(shape, reads), false);
     }
 
     /** Goes on with the fallback if none of the first operations succeeded and one timed out. */

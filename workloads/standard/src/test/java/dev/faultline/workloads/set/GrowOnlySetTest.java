@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The workload for ten virtual seconds on a set in memory. */
 class GrowOnlySetTest {
@@ -141,6 +144,25 @@ class GrowOnlySetTest {
         new Interpreter(scheduler, new Seed(1), SHAPE.clients(), overloaded::accept, (i, done) -> {}, clients)
                 .run(Generators.onClients(workload.finalOperations(SHAPE, clients.options())));
         assertThat(answered).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 64, 64", "3, 512, 8", "12, 512, 12"})
+    void of_very_many_clients_a_few_read_but_at_least_one_of_each_node(int nodes, int all, int readers)
+            throws InterruptedException {
+        Shape shape = new Shape(nodes, all, 100, Duration.ofSeconds(10));
+        List<Integer> threads = new ArrayList<>();
+        VirtualScheduler scheduler = new VirtualScheduler();
+        BiConsumer<Invocation, Consumer<Completion>> answering = (read, done) -> {
+            threads.add(read.thread());
+            scheduler.at(scheduler.nanos() + 1, () -> done.accept(Completion.ok(List.of())));
+        };
+        new Interpreter(scheduler, new Seed(1), all, answering::accept, (i, done) -> {}, clients)
+                .run(Generators.onClients(workload.finalOperations(shape, clients.options())));
+
+        assertThat(threads)
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.range(0, readers).boxed().toList());
     }
 
     @Test
