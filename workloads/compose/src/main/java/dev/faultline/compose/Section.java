@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Generates the {@code x-faultline} section for a Compose file that has none yet. */
 public final class Section {
     private static final Pattern SERVICES = Pattern.compile("(?m)^\\uFEFF?( *)(?:services|include):");
+
+    /** Where a problem is, up to the name of its service and the setting. */
+    private static final Pattern PLACE = Pattern.compile("^(?:line \\d+: )?services\\.\\S+: ");
+
+    private static final Pattern MISSING_SETTINGS =
+            Pattern.compile(" not found: (?!\\S*(?:key|\\.pem|\\.crt|certs?|ssl)\\b)");
 
     private Section() {}
 
@@ -59,11 +67,10 @@ public final class Section {
             problems.add("set these variables in .env or in the shell, unless they may be empty: "
                     + String.join(", ", unset) + ".");
         }
-        String toDo = problems.stream()
+        String toDo = toDo(problems.stream()
                 .map(problem -> problem.replaceAll("\\R", " ").replace(name + ":", "line "))
-                .map(problem -> "  # To do: " + problem.replace(file.project().path(".") + "/", "./") + "\n")
-                .collect(Collectors.joining());
-        if (toDo.contains(" not found: ")) {
+                .map(problem -> problem.replace(file.project().path(".") + "/", "./")));
+        if (MISSING_SETTINGS.matcher(toDo).find()) {
             toDo +=
                     "  # Guess: all settings below, because files are missing. Supply them, delete this section and run init again.\n";
         }
@@ -87,6 +94,24 @@ public final class Section {
         }
         WrittenText.append(path, name, all);
         return added;
+    }
+
+    /** A problem that several services have gets one comment. */
+    private static String toDo(Stream<String> problems) {
+        return problems
+                .collect(Collectors.groupingBy(Section::kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> "  # To do: " + same.get(0) + (same.size() > 1 ? " (in " + same.size() + " places)" : "")
+                        + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** A problem without its place and its service's name. All that a variable without a value causes are of one kind. */
+    private static String kind(String problem) {
+        return problem.contains("(no value: ")
+                ? ""
+                : PLACE.matcher(problem).replaceFirst("").replaceFirst("; if \\S+ is a tool.*", "");
     }
 
     private static String resource(String name) {

@@ -131,7 +131,6 @@ class InitRulesTest {
         servers that nothing connects | master: {image: mariadb}, slave: {image: mariadb, depends_on: [master]} \
           | # To do: add the setting once, with a command that connects the servers of mariadb.
         brokers that nothing connects | q1: {image: rabbitmq}, q2: {image: rabbitmq} | # To do: add the setting once
-        servers that connect themselves | a: {image: redis}, b: {image: redis, command: --replicaof a 6379} | # Guess: the containers form the cluster
         a user that only the primary has | a: {image: mariadb, environment: [MYSQL_DATABASE=d, MYSQL_USER=u, MYSQL_ROOT_PASSWORD=r]}, \
           b: {image: mariadb, depends_on: [a]} | d?user=root&password=r
         a password in a build argument | r: {build: {context: redis, args: {PASS: pw}}} | redis://:pw@{host}
@@ -144,7 +143,7 @@ class InitRulesTest {
         a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
         a database that the program never names | api: {build: web, ports: [8000]}, mq: {image: rabbitmq} | without faults: mq.
         a script that a variable names | m: {image: mongo, command: --replSet rs, environment: [RUN=/setup.js], volumes: ['./setup.js:/setup.js']} \
-          | # Guess: the containers form the cluster
+          | port: 27017 client: mongodb://{host}:{port} END
         a login without TLS | es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw, xpack.security.enabled=true]} \
           | peer-ports: 9300 client: http://
         a script that a script runs | m: {image: mongo, command: --replSet rs}, setup: {build: setup, depends_on: [m]} \
@@ -314,7 +313,7 @@ class InitRulesTest {
         write("nginx.conf", "upstream app {\nserver app1:3000;\nserver app2:3000;\n}\n");
 
         assertThat(section("app1: &a {build: {context: ., target: app}}, app2: *a, data: {build: .}"))
-                .contains("nodes: [app1, app2] port: 3000 # Guess: these replicas keep no state")
+                .contains("nodes: [app1, app2] port: 3000 quorum: 1")
                 .contains("data: nodes: [data] port: 5432");
     }
 }

@@ -34,7 +34,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     private static final Pattern FAILOVER =
             Pattern.compile("(?m)^command .*(?:--|redis-|valkey-)sentinel|^mount .*/orchestrator\\.conf");
     private static final Pattern SETUP =
-            Pattern.compile("(?i)(?<![a-z])(?:init|(?:setup|creator)(?![a-z]))|setup$|init$");
+            Pattern.compile("(?i)(?<![a-z])(?:init|(?:setup|creator|bootstrap|configur\\w+)(?![a-z]))|setup$|init$");
     private static final Pattern SCRIPT = Pattern.compile("\\.(?:sh|js)\\b|^sleep |(?<![\\w-])(?:mongosh|mongo --|psql"
             + "|cqlsh|etcdctl|(?:redis|valkey)-cli|redis-trib|kafka-(?:topics|console)|mysqlsh|mysql -|curl|init\\b)");
     /** A command, or a line of a script, that starts a server. */
@@ -62,8 +62,12 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** A balancer in front of consoles or monitoring. */
     private boolean servesOnlyTools(Clues balancer) {
+        boolean byOrder = !Routes.forwards(balancer)
+                && Product.of(balancer, products).filter(Product::isBalancer).isPresent()
+                && services.stream().noneMatch(Calls::isAnnounced);
         List<Clues> targets = services.stream()
-                .filter(other -> !other.equals(balancer) && Routes.forwardsTo(balancer, other))
+                .filter(other -> !other.equals(balancer)
+                        && (byOrder ? balancer.waitsFor(other) : Routes.forwardsTo(balancer, other)))
                 .toList();
         return !targets.isEmpty() && targets.stream().allMatch(target -> isCalled(target, TOOL));
     }

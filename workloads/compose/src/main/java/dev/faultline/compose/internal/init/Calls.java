@@ -10,6 +10,13 @@ record Calls(List<Tier> all, List<Clues> services) {
     /** A service announces itself like this to a balancer that discovers containers. */
     private static final Pattern ANNOUNCED = Pattern.compile("(?m)^(?:traefik\\.(?!enable=false)|VIRTUAL_HOST=)");
 
+    private static final Pattern DISCOVERS =
+            Pattern.compile("(?m)^(?:image|name) .*(?:traefik|nginx-proxy)|docker\\.sock");
+
+    static boolean isAnnounced(Clues service) {
+        return service.says(ANNOUNCED);
+    }
+
     void link() {
         for (Tier tier : all) {
             all.stream()
@@ -37,6 +44,13 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .filter(tier -> tier.reach().stream().anyMatch(Tier::mayBeStore))
                 .toList();
         callers.forEach(application -> completeApplication(application, unused));
+        applications.stream().filter(Tier::isStatic).forEach(this::leaveToBrowser);
+    }
+
+    /** The browser calls the API through the balancer, so a front end serves its pages without it. */
+    private void leaveToBrowser(Tier front) {
+        front.calls.removeIf(called ->
+                all.stream().anyMatch(caller -> caller.calls.contains(front) && caller.calls.contains(called)));
     }
 
     static List<Tier> uncalled(List<Tier> tiers) {
@@ -48,7 +62,7 @@ record Calls(List<Tier> all, List<Clues> services) {
     private static void linkByAddress(Tier tier, List<Tier> others) {
         others.stream()
                 .filter(other -> tier.relatesTo(other, Clues::hasAddressOf)
-                        || (tier.isBalancer() && other.first().says(ANNOUNCED)))
+                        || (tier.isBalancer() && tier.first().says(DISCOVERS) && isAnnounced(other.first())))
                 .forEach(tier::call);
     }
 

@@ -10,6 +10,8 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
             "A URL serves only the workload probe, which checks no data. To check data, declare your requests.";
     private static final Pattern TLS =
             Pattern.compile("(?im)^server.ssl.(?:enabled=true|key.?store=)|^ASPNETCORE_URLS=https:[^;\\n]*$");
+    private static final Pattern ONLY_HTTP =
+            Pattern.compile("(?s)\\A(?!.*(?:mode tcp|stream ?\\{)).*(?:proxy_pass http|defaults\\n.*mode http)");
     private static final Pattern GRPC = Pattern.compile("(?s)\\A(?=.*grpc_pass)(?!.*proxy_pass)");
 
     void write() {
@@ -17,6 +19,9 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         Optional<String> known = served.setting("client");
         if (guess.isSharded(served)) {
             askForProgram("the nodes form a sharded cluster, and no built-in client follows redirects.");
+        } else if (known.isPresent() && !agrees(served, known.get())) {
+            askForProgram("no built-in client speaks the protocol of this port of "
+                    + guess.entry().name() + ".");
         } else if (known.isPresent() && !guess.hasOnlyTools()) {
             addKnown(
                     served,
@@ -29,6 +34,14 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         }
     }
 
+    /** Whether the entry's port leads to the port of the product's client, and carries that client's protocol. */
+    private boolean agrees(Tier served, String url) {
+        boolean otherPort = guess.port(served)
+                .filter(port -> served.isOtherPort(port) && !served.matches("port-from"))
+                .isPresent();
+        return !otherPort && (url.startsWith("http") || !guess.entry().first().says(ONLY_HTTP));
+    }
+
     private void addProbe() {
         if (isSecure()) {
             new TlsDraft(guess.entry().first(), lines).write();
@@ -37,6 +50,9 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         Optional<Probe> probe = Probe.of(guess);
         if (probe.isEmpty()) {
             lines.warn(OpenPath.TO_DO);
+        } else if (probe.get().isShallow()) {
+            lines.warn(
+                    "Guess: this path needs the services behind the gateway. If the gateway answers it alone, the probe misses their outages.");
         }
         String server = (isSecure() ? "https" : "http") + "://{host}:{port}";
         String path = probe.map(Probe::path).orElse(OpenPath.PLACEHOLDER);

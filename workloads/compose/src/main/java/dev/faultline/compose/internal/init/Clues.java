@@ -72,13 +72,15 @@ final class Clues {
         at.get("healthcheck").ifPresent(check -> lines.add("health " + check.plain()));
         dockerfile.arguments("HEALTHCHECK").forEach(check -> lines.add("health " + check));
         service.needs().forEach(need -> lines.add("needs " + need.service()));
+        networks(at)
+                .forEach(network ->
+                        network.get("ipv4_address", Setting::text).ifPresent(ip -> lines.add("address " + ip)));
         List<Path> own = mounted(at).toList();
-        this.sources = Code.files(
-                codeDirectories(builder, image),
-                all.stream()
-                        .flatMap(other -> mounted(other.at()))
-                        .filter(path -> !own.contains(path))
-                        .toList());
+        List<Path> foreign = all.stream()
+                .flatMap(other -> mounted(other.at()))
+                .filter(path -> !own.contains(path))
+                .toList();
+        this.sources = Code.program(codeDirectories(builder, image, own), foreign);
         this.program = sources.stream()
                 .map(ConfigFiles::read)
                 .flatMap(ConfigFiles::lines)
@@ -177,14 +179,22 @@ final class Clues {
                 .map(MountPoint::path);
     }
 
-    private static List<Path> codeDirectories(Setting service, String image) {
-        return Dockerfile.path(service)
-                .map(Path::getParent)
-                .map(List::of)
-                .orElseGet(() -> Product.isRuntime(image) ? mounted(service).toList() : Code.namedAfter(service));
+    /** Where its program may be: beside its Dockerfile, in what it mounts, or in what its Dockerfile copies. */
+    private static List<List<Path>> codeDirectories(Setting builder, String image, List<Path> mounted) {
+        Optional<List<Path>> beside =
+                Dockerfile.path(builder).map(Path::getParent).map(List::of);
+        return Product.isRuntime(image) || image.equals("php")
+                ? List.of(beside.orElse(List.of()), mounted, copied(builder).toList())
+                : List.of(beside.orElseGet(() -> Code.namedAfter(builder)));
     }
 
-    private static String lastPart(String image) {
+    private static Stream<Path> copied(Setting builder) {
+        return Dockerfile.context(builder).stream()
+                .flatMap(folder ->
+                        Dockerfile.of(builder).copied().flatMap(name -> ConfigFiles.resolve(folder, name).stream()));
+    }
+
+    static String lastPart(String image) {
         return image.replaceFirst("[:@][^/]*$", "").replaceFirst(".*/", "");
     }
 
@@ -206,15 +216,18 @@ final class Clues {
         List<String> names = new ArrayList<>(List.of(service.name()));
         Stream.of("hostname", "container_name")
                 .forEach(key -> service.get(key, Setting::text).ifPresent(names::add));
-        service.get("networks").filter(Setting::hasEntries).stream()
-                .flatMap(networks -> networks.entries().stream())
-                .filter(Setting::hasEntries)
-                .forEach(network -> {
-                    network.get("ipv4_address", Setting::text).ifPresent(names::add);
-                    network.get("aliases", Setting::texts).ifPresent(names::addAll);
-                });
+        networks(service).forEach(network -> {
+            network.get("ipv4_address", Setting::text).ifPresent(names::add);
+            network.get("aliases", Setting::texts).ifPresent(names::addAll);
+        });
         String container = "[\\w-]{1,80}[-_]" + Pattern.quote(service.name()) + "[-_]\\d+";
         return names.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", "|" + container + ")"));
+    }
+
+    private static Stream<Setting> networks(Setting service) {
+        return service.get("networks").filter(Setting::hasEntries).stream()
+                .flatMap(networks -> networks.entries().stream())
+                .filter(Setting::hasEntries);
     }
 
     Service service() {
@@ -285,9 +298,7 @@ final class Clues {
      */
     Stream<List<Path>> otherSources(boolean alone) {
         Stream<Path> near = alone && !isBuilt() ? Code.near(builder.project().folder()) : Stream.empty();
-        Stream<Path> copied = Dockerfile.context(builder).stream()
-                .flatMap(folder ->
-                        Dockerfile.of(builder).copied().flatMap(name -> ConfigFiles.resolve(folder, name).stream()))
+        Stream<Path> copied = copied(builder)
                 .filter(path ->
                         alone || !builder.project().folder().toAbsolutePath().startsWith(path));
         return Stream.concat(

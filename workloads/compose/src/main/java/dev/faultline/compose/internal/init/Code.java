@@ -22,6 +22,7 @@ final class Code {
     private static final int LINE_MAX = 300;
     private static final Pattern SOURCE = Pattern.compile(
             ".*\\.(?:[cm]?js|ts|py|go|java|kt|scala|cs|rb|php|rs|exs?|properties|ya?ml|toml|json|env|gradle|kts)|pom.xml");
+    static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|xml|properties|toml|env)");
     private static final Pattern SKIPPED = Pattern.compile(
             "(?i)\\.(?!env$).*|node_modules|vendor|target|build|dist|obj"
                     + "|venv|docs?|k8s|kubernetes|helm|(?:.*[-_.])?(?:tests?|spec)(?:[-_.].*)?|.*(?:compose|lock|prometheus).*");
@@ -32,12 +33,32 @@ final class Code {
 
     /** An image that is built separately often has its sources in a directory with about the service's name. */
     static List<Path> namedAfter(Setting service) {
-        return Stream.of(".", "..")
-                .flatMap(folder -> Stream.of(entries(service.project().path(folder))))
+        return neighbours(service)
                 .filter(entry -> entry.isDirectory() && bare(entry.getName()).equals(bare(service.name())))
                 .map(File::toPath)
                 .limit(1)
                 .toList();
+    }
+
+    /** What lies in the project's directory and in the two above it, but not outside its Git repository. */
+    static Stream<File> neighbours(Setting service) {
+        List<Path> folders = new ArrayList<>();
+        Path folder = service.project().folder().toAbsolutePath().normalize();
+        while (folder != null && folders.size() < 3) {
+            folders.add(folder);
+            folder = Files.exists(folder.resolve(".git")) ? null : folder.getParent();
+        }
+        return folders.stream().flatMap(one -> Stream.of(entries(one)));
+    }
+
+    /** The files in the first of these places that has source code, and not only settings. */
+    static List<Path> program(List<List<Path>> places, List<Path> foreign) {
+        return places.stream()
+                .map(roots -> files(roots, foreign))
+                .filter(files -> files.stream()
+                        .anyMatch(file -> !SETTINGS.matcher(file.toString()).matches()))
+                .findFirst()
+                .orElseGet(() -> files(places.get(0), foreign));
     }
 
     private static String bare(String name) {

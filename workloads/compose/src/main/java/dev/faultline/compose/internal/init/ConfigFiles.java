@@ -41,7 +41,7 @@ final class ConfigFiles {
         // Only the image's own entry point runs the scripts in docker-entrypoint-initdb.d.
         boolean runsInitdb = service.get("entrypoint").isEmpty() || command.contains("entrypoint");
         for (MountPoint mount : mounts(service, new Volumes(top, List.of())::mounted)) {
-            boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql)")
+            boolean idle = mount.target().matches("(?!.*(?:initdb|entrypoint|bin/)).*\\.(?:js|sql|sh)")
                     && !command.contains(mount.target().replaceFirst(".*/", ""));
             if (mount.kind().equals("bind") && (runsInitdb || !mount.target().contains("initdb"))) {
                 if (!idle) {

@@ -31,8 +31,9 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
 
     private static final Pattern OF_REDIS =
             Pattern.compile("--requirepass\\s+(?:\"([^\"]+)\"|'([^']+)'|((?:\\$\\{[^}]*}|[^\\s\"'])++))");
-    private static final Pattern LOGIN = Pattern.compile(
-            "requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|--pass |keyFile|security.enabled(?:=|: )true|authorization(?:: enabled| ?\\{)");
+    private static final Pattern LOGIN =
+            Pattern.compile("requirepass \\S|ROOT_PASSWORD=\\S|--auth\\b|--pass |keyFile|security.enabled(?:=|: )true"
+                    + "|authorization(?:: enabled| ?\\{(?<!cluster.{0,3}\\{[^}]{0,4000}authorization ?\\{))");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+).*");
     private static final Pattern OF_ADMINISTRATOR =
             Pattern.compile("(?!.*REPL)(?:\\w+_)?(?:SU|SUPER_?USER|POSTGRES|PG)_?(?:PASS|PASSWD|PASSWORD|PWD)");
@@ -80,7 +81,11 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
 
     /** Fills them into a product's client URL, as it is to stand in the file. */
     String in(String client) {
-        String password = passwordVariable(client).map(inline::get).orElse("");
+        String password = passwordVariable(client)
+                .map(name -> inline.getOrDefault(name, ""))
+                .or(() ->
+                        login().setting("password").filter(any -> inFile(client).isEmpty()))
+                .orElse("");
         String user = superuser()
                 .or(() -> value("POSTGRES_USER", "POSTGRESQL_USERNAME"))
                 .map(Credentials::encoded)
@@ -175,7 +180,10 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
         boolean required = (client.contains("{login}") || isBesideUrl())
                 ? server.says(LOGIN)
                 : !passwordVariables(client).isEmpty() && !server.says(NO_LOGIN);
-        return required && passwordVariable(client).isEmpty() && inFile(client).isEmpty();
+        return required
+                && login().setting("password").isEmpty()
+                && passwordVariable(client).isEmpty()
+                && inFile(client).isEmpty();
     }
 
     private Optional<String> passwordVariable(String client) {

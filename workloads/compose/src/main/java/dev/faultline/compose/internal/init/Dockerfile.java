@@ -78,7 +78,8 @@ record Dockerfile(String base, List<String> lines) {
                         ? build.path()
                         : build.get("context", Setting::path)
                                 .orElse(build.project().folder()))
-                .or(() -> service.get("image", Setting::text).flatMap(image -> builtByHand(image, service.project())));
+                .or(() -> service.get("image", Setting::text)
+                        .flatMap(image -> builtByHand(image, service.project()).or(() -> namedLike(image, service))));
     }
 
     /** The directory from which the project's README or scripts build this image. */
@@ -90,7 +91,24 @@ record Dockerfile(String base, List<String> lines) {
                 .flatMap(
                         file -> command.matcher(ConfigFiles.read(file.toPath())).results())
                 .map(match -> project.path(match.group(1)))
-                .filter(Files::isDirectory)
+                .filter(folder ->
+                        Files.exists(folder.resolve("Dockerfile")) || Files.exists(folder.resolve("dockerfile")))
+                .findFirst();
+    }
+
+    /** A directory near the project that has a Dockerfile and about the image's name, unless it only extends that image. */
+    private static Optional<Path> namedLike(String image, Setting service) {
+        String name = Clues.lastPart(image);
+        Pattern extension = Pattern.compile("(?im)^FROM (?:\\S*/)?" + Pattern.quote(name) + "(?![\\w-])");
+        return Code.neighbours(service)
+                .filter(entry -> ("-" + name)
+                        .replace('_', '-')
+                        .endsWith("-" + entry.getName().replace('_', '-').toLowerCase(Locale.ROOT)))
+                .map(entry -> entry.toPath().normalize())
+                .filter(folder -> Files.exists(folder.resolve("Dockerfile")))
+                .filter(folder -> !extension
+                        .matcher(ConfigFiles.read(folder.resolve("Dockerfile")))
+                        .find())
                 .findFirst();
     }
 

@@ -75,7 +75,7 @@ public final class Draft {
     /** Services that find each other through a registry have no setting from which a call could be read. */
     private void markUncalled() {
         for (Tier tier : Calls.uncalled(guess.tiers())) {
-            if (!tier.equals(guess.entry())) {
+            if (!tier.equals(guess.entry()) && !guess.rivals().contains(tier)) {
                 lines.comment("Guess: no group calls " + name(tier) + ". If one does, add it to that group's calls.");
             }
         }
@@ -86,10 +86,11 @@ public final class Draft {
     }
 
     private void addTier(Tier tier) {
-        if (tier.maySplit()) {
+        if (tier.maySplit() && !tier.isDeclared(guess.services())) {
             lines.warn("Guess: these services " + (tier.isStore() ? "form one cluster" : "do the same job")
                     + ". If they do not, split the group.");
-        } else if (tier.members.stream().map(Clues::image).distinct().count() > 1) {
+        } else if (tier.members.stream().map(Clues::image).distinct().count() > 1
+                && !tier.isDeclared(guess.services())) {
             lines.warn("Guess: these services do the same job, although their images differ.");
         } else {
             explain("The services that Faultline injects faults into.");
@@ -190,7 +191,10 @@ public final class Draft {
         QuorumGuess quorum = QuorumGuess.of(tier, guess);
         if (tier.containers() > 1) {
             quorum.assumption().ifPresent(assumption -> lines.warn("Guess: " + assumption));
-            lines.guessed("quorum", quorum.value(), "usual for this product.");
+            lines.guessed(
+                    "quorum",
+                    quorum.value(),
+                    tier.isStore() ? "usual for this product." : "these replicas keep no state, so one is enough.");
         }
     }
 
@@ -214,6 +218,7 @@ public final class Draft {
                 && tier.calls.stream().allMatch(called -> tier.relatesTo(called, Routes::forwardsTo))
                 && tier.calls.size() == 1;
         boolean mayCall = !tier.isStore()
+                && !tier.isStatic()
                 && guess.tiers().stream().anyMatch(other -> !other.reach().contains(tier));
         if (!tier.calls.isEmpty()) {
             String these = tier.calls.size() == 1 ? "this group" : "these groups";

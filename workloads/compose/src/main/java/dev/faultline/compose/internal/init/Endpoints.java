@@ -22,9 +22,10 @@ record Endpoints(Map<Path, String> files, boolean strict) {
     private static final String TEXT = "[\"'`]([^\"'`\\s]*)[\"'`]";
 
     /** As in {@code app.get("/a", handler)}, {@code @app.route("/a")} and {@code get "/a" do}. */
-    private static final Pattern CALL = Pattern.compile("(?m)(@?)(?:\\b(\\w++)(?:\\.|::|->)|#\\[|^\\s*+\\.?)"
-            + "(?:get|GET|Get|MapGet|MapHealthChecks|route|all|HandleFunc|Handle|path|re_path|url|add_get|createContext)(?:<[^(\\n]*>)?[( ]\\s*+r?"
-            + "[\"'`](?:GET |\\^)?([^\"'`\\s]*)[\"'`](?=(.*(?:\\n.*)?))");
+    private static final Pattern CALL =
+            Pattern.compile("(?m)(@?)(?:\\b(\\w++)(?:\\.|::|->)|#\\[|\\)\\.(?=route)|^\\s*+\\.?)"
+                    + "(?:get|GET|Get|MapGet|MapHealthChecks|route|all|HandleFunc|Handle|path|re_path|url|add_get|add_url_rule|createContext)(?:<[^(\\n]*>)?[( ]\\s*+r?"
+                    + "[\"'`](?:GET |\\^)?([^\"'`\\s]*)[\"'`](?=(.*(?:\\n.*)?))");
 
     private static final Pattern COMPARISON = Pattern.compile(
             "(?:(?:\\.url|[pP]ath(?:name)?(?:\\(\\))?) ===? ?|case |(GET[\"'],\\s*(?:url|path): ?|GET[\"'] &&.*?))[\"'](/[\\w/-]*)[\"']");
@@ -42,12 +43,6 @@ record Endpoints(Map<Path, String> files, boolean strict) {
     private static final Pattern GLOBAL_PREFIX =
             Pattern.compile("(?i)(?:setGlobalPrefix\\(|context[-_.]?path ?[=:] ?|UsePathBase\\()[\"']?(/?[\\w/-]*)");
 
-    /** Constructs that put the routes in them, or in other files, under a prefix. */
-    private static final Pattern NESTS =
-            Pattern.compile("\\.(?:Route|Mount|nest)\\(\"/\\w|scope\\(\"/\\w|\\.register\\(.*prefix"
-                    + "|Route::(?:prefix|middleware|group)|\\broute\\(\"/\\w[^\"]*\"\\) ?\\{|namespace :");
-
-    private static final Pattern MAIN = Pattern.compile("(?i)listen|\\.run\\(|\\bserve\\(|func main");
     private static final Pattern GUARDED = Pattern.compile(
             "(?i)(?<![/\\w])\\w*(?:auth(?!ors?\\b|_?Rout|_?Contr|_bp)|verify|protect|guard"
                     + "|jwt|login_required|current_user)|Request(?:Param|Header|Body)\\b(?![^)]*(?:false|default))|POST|PUT|DELETE");
@@ -73,7 +68,7 @@ record Endpoints(Map<Path, String> files, boolean strict) {
     private List<String> all(String settings) {
         String all = String.join("\n", files.values()) + "\n" + settings;
         String prefix = first(GLOBAL_PREFIX, all).map(match -> match.group(1)).orElse("");
-        boolean nested = NESTS.matcher(all).find();
+        Scopes scopes = Scopes.of(files);
         boolean configured = has("FilterChain \\w+\\(|WebSecurityConfigurerAdapter", all);
         boolean secured = configured
                 ? has("any(?:Request|Exchange)\\(\\)\\s*\\.(?!permitAll)", all)
@@ -88,8 +83,8 @@ record Endpoints(Map<Path, String> files, boolean strict) {
                         .replace("*", "[^/]*"))
                 .toList();
         Stream<String> routes = files.keySet().stream()
-                .filter(file -> !file.toString().matches(".*\\.(?:json|ya?ml|xml|properties|toml|env)"))
-                .flatMap(file -> Stream.of(calls(file, nested), annotations(text(file)), handlers(text(file))))
+                .filter(file -> !Code.SETTINGS.matcher(file.toString()).matches())
+                .flatMap(file -> Stream.of(calls(file, scopes), annotations(text(file)), handlers(text(file))))
                 .flatMap(paths -> paths);
         boolean actuator = all.contains("starter-actuator")
                 && !all.matches("(?s).*(?:management\\.server\\.port|management:\\s+server:|base-path).*");
@@ -112,17 +107,11 @@ record Endpoints(Map<Path, String> files, boolean strict) {
         return files.getOrDefault(file, "");
     }
 
-    private Stream<String> calls(Path file, boolean nested) {
+    private Stream<String> calls(Path file, Scopes scopes) {
         String text = text(file);
         String name = file.toString();
-        boolean top =
-                !nested || MAIN.matcher(text).find() || name.matches(".*(?:routes/\\w+\\.php|routes\\.rb|urls\\.py)");
-        int end = first(NESTS, text)
-                .filter(match -> !has("register|Mount|nest", match.group()))
-                .map(MatchResult::start)
-                .orElse(text.length());
         String base = name.endsWith("routes/api.php") ? "/api" : included(file, 0);
-        return CALL.matcher(text.substring(0, top ? end : 0))
+        return CALL.matcher(text.replaceFirst("(?s)namespace :.*", ""))
                 .results()
                 .filter(call -> call.group(3).startsWith("/")
                         || call.group().matches("(?s).*(?:Map|Route::).*")
@@ -135,9 +124,15 @@ record Endpoints(Map<Path, String> files, boolean strict) {
                 .filter(call -> !String.valueOf(call.group(2)).matches("(?i)axios|.*client|api\\w+"))
                 .filter(call ->
                         !call.group().contains("route(") || !call.group(4).matches("(?s), ?\\w+\\);?\\n.*"))
+                .filter(call -> !call.group().contains("route(")
+                        || !has(
+                                "^(?:, ?(?:[\\w:]*::)?(?:post|put|delete)\\((?![^\"\\n]*get\\()|\\) ?\\{)",
+                                call.group(4)))
                 .filter(call -> isOpen(call.group(4), !call.group(1).isEmpty()) && !isDemanding(text, call))
                 .flatMap(call -> prefix(file, String.valueOf(call.group(2)), 0).stream()
-                        .map(prefix -> join(base + prefix, call.group(3).replace("$", ""))));
+                        .map(prefix -> join(
+                                base + scopes.prefix(file, call.start()) + prefix,
+                                call.group(3).replace("$", ""))));
     }
 
     /** The prefix under which Django includes a file of URLs. */
@@ -190,17 +185,21 @@ record Endpoints(Map<Path, String> files, boolean strict) {
                 Pattern.compile("\\b" + router + "(?:: [\\w.]+)? ?= ?(?:new )?(?:require\\(.{9}\\)\\.|express\\.)?"
                         + "(?:Router|APIRouter|Blueprint)\\(([^)]*)"),
                 text);
+        Optional<MatchResult> parameter = first(
+                Pattern.compile("func (?:\\([^)]*\\) )?(\\w+)\\([^)]*\\b" + router
+                        + " \\*?(?:\\w+\\.(?:RouterGroup|Group)|fiber\\.Router)"),
+                text);
         if (depth > NESTING_MAX
-                || has(
-                        "\\b" + router
-                                + "(?: \\*?\\w+\\.(?:RouterGroup|Group)| fiber\\.Router|\\.[uU]se\\(\\w*(?i:auth|verify|protect)(?!\\w*Rout))",
-                        text)) {
+                || has("\\b" + router + "\\.[uU]se\\([\\w.]*(?i:auth|verify|protect)(?!\\w*Rout)", text)) {
             return Optional.empty();
         }
         if (group.isPresent()) {
             return Optional.ofNullable(group.get().group(2))
                     .flatMap(
                             own -> prefix(file, group.get().group(1), depth + 1).map(outer -> join(outer, own)));
+        }
+        if (parameter.isPresent()) {
+            return passed(parameter.get().group(1), depth);
         }
         return part.isEmpty()
                 ? Optional.of("")
@@ -209,6 +208,20 @@ record Endpoints(Map<Path, String> files, boolean strict) {
                                         .map(call -> " prefix=" + call.group(1))
                                         .orElse(""))
                         .flatMap(own -> mounted(file, router, depth).map(outer -> join(outer, own)));
+    }
+
+    /** The prefix of the group that the only call of this function passes to it. */
+    private Optional<String> passed(String function, int depth) {
+        Pattern call =
+                Pattern.compile("(?m)^(?!func ).*\\b" + function + "\\((\\w+)(?:\\.Group\\(" + TEXT + "\\))?[,)]");
+        List<Optional<String>> prefixes = files.keySet().stream()
+                .flatMap(file -> call.matcher(text(file))
+                        .results()
+                        .map(use -> prefix(file, use.group(1), depth + 1)
+                                .map(outer -> join(outer, use.group(2) == null ? "" : use.group(2)))))
+                .distinct()
+                .toList();
+        return prefixes.size() == 1 ? prefixes.get(0) : Optional.empty();
     }
 
     /** Where some file mounts the router of this file. */

@@ -56,6 +56,8 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         }
         List<Tier> rivals = Calls.uncalled(all).stream()
                 .filter(tier -> !tier.equals(entry) && canBeEntry(tier, all, services))
+                .filter(tier ->
+                        !tier.isApplication() || !tier.first().service().ports().isEmpty())
                 .toList();
         tiers.forEach(tier -> tier.calls.retainAll(tiers));
         return new Guess(services, auxiliaries, tiers, rivals);
@@ -128,10 +130,16 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
 
     /** The tier whose protocol clients speak: the entry, or what the entry forwards to. */
     Tier served() {
-        return entry().reach().stream()
-                .filter(tier -> !tier.isBalancer())
-                .findFirst()
-                .orElse(entry());
+        return behind(entry());
+    }
+
+    private Tier behind(Tier tier) {
+        List<Location> rules = Location.of(tier, port(tier).orElse(0));
+        return tier.calls.stream()
+                .filter(called -> tier.isBalancer())
+                .max(Comparator.comparing(called -> rules.stream().anyMatch(rule -> rule.leadsTo(called.first()))))
+                .map(this::behind)
+                .orElse(tier);
     }
 
     /** The first balancer with users of its own, or else the entry. */

@@ -22,7 +22,7 @@ record Location(String host, String pattern, String from, String to, String targ
 
     private static final int ROUTE_MAX = 500;
     private static final Pattern NGINX =
-            Pattern.compile("\\blocation (?:([=~^*]+) ?)?(\\S+?)\\s*\\{((?:[^{}]++|\\{[^{}]*+})*+)}");
+            Pattern.compile("\\blocation (?:([=~^*]+) ?)?(\\S+?)\\s*\\{(?=((?:[^{}]++|\\{[^{}]*+})*+)})");
     private static final Pattern HAPROXY = Pattern.compile(
             "(?m)^(?:use_backend (\\S+) if (?:\\{ ([^}]*)|(\\S+))|default_backend (\\S+)|server(?:-template)? )");
     private static final Pattern TRAEFIK = Pattern.compile("(?m)rule(?:=|: )(.*(?:Host|Path).*)(?=((?:\\n.*){0,4}))");
@@ -62,13 +62,16 @@ record Location(String host, String pattern, String from, String to, String targ
         }
         return NGINX.matcher(server)
                 .results()
+                // A named location gets requests only from try_files, or after an error.
+                .filter(rule ->
+                        !rule.group(2).startsWith("@") || has("try_files [^;]*" + Pattern.quote(rule.group(2)), server))
                 .sorted(Comparator.<MatchResult, Integer>comparing(rule ->
                                 rule.group(1) == null ? 2 : rule.group(1).startsWith("~") ? 1 : 0)
                         .thenComparing(rule -> -rule.group(2).length()))
                 .map(rule -> {
                     String kind = String.valueOf(rule.group(1));
                     String path = rule.group(2).replaceFirst("^@.*", "/");
-                    String body = rule.group(3);
+                    String body = rule.group(3).replaceAll("\\blocation [^{]*\\{[^}]*}", "");
                     String pattern = kind.startsWith("~") ? path : "^" + path + (kind.equals("=") ? "$" : "");
                     String name = group("(?:proxy|uwsgi)_pass (?:\\w+://)?([^/;\\s]+)", body)
                             .orElse("");

@@ -1,7 +1,9 @@
 package dev.faultline.compose.internal.init;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,7 +18,7 @@ record PortGuess(int number, boolean doubtful) {
     private static final Pattern LISTENS = Pattern.compile(
             "(?m)(?:^(?:bind|listen) (?:\\S*:)?"
                     + "|^(?:HTTP_|SERVER_|APP_|API_|LISTEN_|ASPNETCORE_HTTP_)?PORTS?=|_URLS=\\S*?http://[+*0.]+:|^listen_port ?= ?"
-                    + "|server\\.port=|^command .*?(?:--port[ =]|0\\.0\\.0\\.0:)|(?i:entrypoints?)\\.\\w+\\.address=:)(\\d{1,5})\\b");
+                    + "|(?:server|^traefik)\\.port=|^command .*?(?:--port[ =]|(?:-b|--bind)[ =]:|0\\.0\\.0\\.0:)|(?i:entrypoints?)\\.\\w+\\.address=:)(\\d{1,5})\\b");
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(\\w+?)_+PORT=(\\d{1,5})$");
     private static final Pattern FOREIGN = Pattern.compile(
@@ -25,11 +27,19 @@ record PortGuess(int number, boolean doubtful) {
             "(?im)(?:^server(?:\\.|:\\n)port(?:=|: )(?:\\$\\{\\w+:)?"
                     + "|listen\\w*\\(:?|\\.run\\((?::|.*port=)|\\bPORT\\)? ?(?:\\|\\||\\?\\?|,) ?|^(?:const |let |var )?port=)(\\d{2,5})\\b");
 
+    /** The ports that servers open unless they are told otherwise. */
+    private static final Map<Integer, String> FRAMEWORKS = Map.of(
+            3000, "\\A.*(?:rails s|puma|next )",
+            5000, "Flask\\(__name__",
+            8000, "\\A.*(?:[gu][uv]n?icorn|runserver|fastapi run|artisan serve)",
+            8080, "spring-boot-starter-web");
+
     /** The settings of the other tiers and services of the file may name the port. */
     static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all, List<Clues> services) {
         List<Integer> dialed = all.stream()
                 .filter(caller -> caller.calls.contains(tier))
-                .flatMap(caller -> caller.first().portsOf(service).stream())
+                .flatMap(caller -> caller.members.stream())
+                .flatMap(caller -> caller.portsOf(service).stream())
                 .distinct()
                 .toList();
         List<Integer> set = tier.patterns("port-from")
@@ -67,7 +77,15 @@ record PortGuess(int number, boolean doubtful) {
                 .map(port -> new PortGuess(port.number(), port.doubtful() || several))
                 .or(() -> Stream.concat(usual.stream(), Clues.ports(IN_CODE, service.code()).stream())
                         .findFirst()
+                        .or(() -> ofFramework(service))
                         .map(port -> new PortGuess(port, true)));
+    }
+
+    private static Optional<Integer> ofFramework(Clues service) {
+        return FRAMEWORKS.entrySet().stream()
+                .filter(usual -> Endpoints.has(usual.getValue(), service.command() + "\n" + service.program()))
+                .map(Map.Entry::getKey)
+                .max(Comparator.naturalOrder());
     }
 
     private static boolean isDebugger(int port, Clues service) {
@@ -132,6 +150,9 @@ record PortGuess(int number, boolean doubtful) {
     /** The product's own port, unless the file suggests that the service has moved it. */
     private static PortGuess ofStore(Clues service, Tier tier, List<Integer> dialed, List<Clues> services) {
         int usual = tier.product.orElseThrow().port();
+        if (dialed.size() == 1 && tier.words("other-ports").contains(String.valueOf(dialed.get(0)))) {
+            return new PortGuess(dialed.get(0), false);
+        }
         if (usual == 0 || service.ports().contains(usual) || dialed.contains(usual)) {
             return new PortGuess(usual, false);
         }
@@ -147,6 +168,7 @@ record PortGuess(int number, boolean doubtful) {
                 .flatMap(other -> other.portsOf(service).stream())
                 .toList();
         return Stream.concat(dialed.stream(), service.ports().stream())
+                .filter(port -> !tier.isOtherPort(port))
                 .filter(port ->
                         tier.members.stream().noneMatch(one -> one.ports().containsAll(List.of(port, usual))))
                 .filter(port -> (isNamed(port, service) || named.contains(port))

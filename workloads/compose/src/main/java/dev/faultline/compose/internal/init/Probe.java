@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A GET for which the files have evidence that an application answers it. What a balancer answers itself is a last
- * resort, because that probe would stay green in an outage.
+ * A GET for which the files have evidence that an application answers it. What a balancer or a front end answers
+ * itself does not count, because that probe would stay green in an outage.
  *
  * @param host the Host header that a balancer requires; empty if any will do
  * @param evidence why the path exists, as the end of a sentence
@@ -21,6 +21,8 @@ record Probe(String path, String host, String evidence, int rank) {
     private static final int ROUTE = 10;
     private static final int FILE = 20;
     private static final int SEEDED = 30;
+    private static final int GATEWAY = 40;
+    private static final int FRONT_END = 100;
 
     private static final Pattern BALANCER_CHECK = Pattern.compile(
             "(?:httpchk (?:GET |HEAD )?|http-check send .{0,40}uri |(?i:healthcheck.path)=|health_uri )(/[\\w/.-]*)");
@@ -37,28 +39,24 @@ record Probe(String path, String host, String evidence, int rank) {
     /** The pages that FastAPI and Django add. */
     private static final List<String> BUILT_IN = List.of("/docs", "/admin/login/");
 
-    private static final Pattern BUILT_PAGES = Pattern.compile("(?m)^COPY .*nginx/html");
     private static final Pattern WEB_ROOT = Pattern.compile(".*/(?:html|www|htdocs)(?:/public)?");
 
     /** The best one for clients of the entry. */
     static Optional<Probe> of(Guess guess) {
         return at(guess.entry(), guess)
                 .filter(probe -> probe.path.matches("[\\w/.-]+"))
+                .filter(probe -> probe.rank != FRONT_END || !hasBackEnd(guess))
                 .min(Comparator.comparingInt(Probe::rank).thenComparing(probe -> probe.path.length()))
-                .or(() -> inReadme(guess))
-                .or(() -> ownPage(guess));
+                .or(() -> inReadme(guess));
     }
 
-    /** A front end that also forwards to an API, of which no path is known. */
-    private static Optional<Probe> ownPage(Guess guess) {
-        Clues entry = guess.entry().first();
-        return Optional.of(new Probe(
-                        "/",
-                        "",
-                        entry.name() + " serves this page itself, so the probe misses outages behind it",
-                        FILE))
-                .filter(probe ->
-                        entry.isBuilt() && entry.says(BUILT_PAGES) && !isForwarded("/", rules(guess.entry(), guess)));
+    /** Whether a gateway may answer it without the applications behind it. */
+    boolean isShallow() {
+        return rank >= GATEWAY && rank < FRONT_END;
+    }
+
+    private static boolean hasBackEnd(Guess guess) {
+        return guess.entry().reach().stream().anyMatch(tier -> tier.isApplication() && !tier.isStatic());
     }
 
     /** The Host header that every rule of the entry requires; empty if some rule needs none. */
@@ -81,7 +79,8 @@ record Probe(String path, String host, String evidence, int rank) {
         Stream<Probe> forwarded = tier.calls.stream()
                 .filter(called -> !rules.isEmpty() && !called.isStore() && !called.isRegistry())
                 .flatMap(called -> Stream.concat(
-                                at(called, guess), checked(tier.first(), BALANCER_CHECK, tier.calls.size() == 1))
+                                at(called, guess),
+                                checked(tier.first(), BALANCER_CHECK, tier.calls.size() == 1 && !called.isStatic()))
                         .filter(probe -> !tier.isGateway() || !probe.path.contains("actuator"))
                         .flatMap(probe -> probe.through(rules, called, tier.calls.size() == 1)));
         if (tier.isBalancer()
@@ -90,12 +89,21 @@ record Probe(String path, String host, String evidence, int rank) {
             return Stream.concat(
                     forwarded,
                     checked(tier.first(), check, true)
-                            .filter(probe -> isForwarded(probe.path, rules))
+                            .filter(probe -> isForwarded(probe.path, rules, tier))
                             .map(probe -> new Probe(probe.path, "", probe.evidence, FILE)));
         }
-        return Stream.of(checked(tier.first(), check, true), routes(tier, guess), index(tier), forwarded)
+        boolean inFront = tier.isGateway()
+                && tier.calls.stream().anyMatch(called -> called.isApplication() && !called.isRegistry());
+        Stream<Probe> known =
+                tier.setting("path").map(path -> new Probe(path, "", "the product has this page", FILE)).stream();
+        Stream<Probe> own = Stream.of(checked(tier.first(), check, true), routes(tier, guess), known, index(tier))
                 .flatMap(probes -> probes)
-                .map(probe -> tier.isStatic() ? new Probe(probe.path, probe.host, probe.evidence, FILE) : probe);
+                .map(probe -> new Probe(
+                        probe.path,
+                        probe.host,
+                        probe.evidence,
+                        tier.isStatic() ? FRONT_END : probe.rank + (inFront ? GATEWAY : 0)));
+        return Stream.concat(own, forwarded);
     }
 
     private static Stream<Probe> checked(Clues service, Pattern check, boolean applies) {
@@ -111,6 +119,7 @@ record Probe(String path, String host, String evidence, int rank) {
                 .flatMap(rule -> rule.origins(path)
                         .filter(origin -> first(origin, rule.host(), rules).equals(Optional.of(rule)))
                         .filter(origin -> rule.forward(origin).equals(Optional.of(path)))
+                        .limit(1)
                         .map(origin -> new Probe(origin, rule.host().isEmpty() ? host : rule.host(), evidence, rank)));
     }
 
@@ -120,8 +129,13 @@ record Probe(String path, String host, String evidence, int rank) {
                 .findFirst();
     }
 
-    private static boolean isForwarded(String path, List<Location> rules) {
-        return first(path, "", rules).filter(rule -> !rule.target().isEmpty()).isPresent();
+    /** Whether the balancer passes the request on, and not to a front end. */
+    private static boolean isForwarded(String path, List<Location> rules, Tier balancer) {
+        return first(path, "", rules)
+                .filter(rule -> !rule.target().isEmpty())
+                .filter(rule ->
+                        balancer.calls.stream().noneMatch(called -> called.isStatic() && rule.leadsTo(called.first())))
+                .isPresent();
     }
 
     /** A route with an id counts only if a script inserts rows, which then usually include the id 1. */
@@ -202,7 +216,7 @@ record Probe(String path, String host, String evidence, int rank) {
                         + guess.port(entry).orElse(0) + "\\b.*"))
                 .map(url -> url.group(2))
                 .filter(path ->
-                        !UNSUITABLE.matcher(path).matches() && (!entry.isBalancer() || isForwarded(path, rules)))
+                        !UNSUITABLE.matcher(path).matches() && (!entry.isBalancer() || isForwarded(path, rules, entry)))
                 .map(path -> new Probe(path, "", "the README requests it", SEEDED))
                 .findFirst();
     }

@@ -44,8 +44,11 @@ record Product(String word, Map<String, String> settings) {
     private static final List<String> TEXTS = List.of(
             "like",
             "client",
+            "other-ports",
+            "path",
             "options",
             "user",
+            "password",
             "user-variables",
             "password-variables",
             "leader",
@@ -172,7 +175,8 @@ record Product(String word, Map<String, String> settings) {
         Optional<Product> byImage = named(image, products).filter(product -> !image.endsWith("-service"));
         Optional<Product> official = byImage.filter(product -> product.position(image.replaceFirst("^cp-", "")) == 0);
         Optional<Product> byName = named(name, products)
-                .filter(product -> product.isBalancer()
+                .filter(product -> (product.isBalancer()
+                                && (!isRuntime(image) || product.word().equals("lb")))
                         || (!application && !product.isApplication())
                         || product.word().equals(name.replaceAll("[-_.\\d]|node|server|broker", "")));
         return official.filter(product -> product.isBalancer() || product.position(name) >= 0)
@@ -263,6 +267,17 @@ record Product(String word, Map<String, String> settings) {
     }
 
     boolean isBalancer() {
-        return "yes".equals(settings.get("balancer"));
+        return "yes".equals(settings.get("balancer")) || isPooler();
+    }
+
+    /** Whether it is a balancer that speaks only the protocol of a database. */
+    boolean isPooler() {
+        return "database".equals(settings.get("balancer"));
+    }
+
+    /** Whether this is one of its usual ports, but not for the protocol of its client. */
+    boolean isOtherPort(int port) {
+        return Stream.of("other-ports", "peer-port", "leader-port")
+                .anyMatch(key -> words(key).contains(String.valueOf(port)));
     }
 }

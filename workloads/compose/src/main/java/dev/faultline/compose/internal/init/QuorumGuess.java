@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * How many members a tier seems to need.
  *
- * @param assumption what the user must check; empty if the product is known to work this way
+ * @param assumption what the user must check; empty if such services usually work this way
  */
 record QuorumGuess(String value, Optional<String> assumption) {
     static final QuorumGuess MAJORITY = new QuorumGuess("majority", Optional.empty());
@@ -40,7 +40,7 @@ record QuorumGuess(String value, Optional<String> assumption) {
         boolean keepsData = tier.data().isPresent() && !tier.first().isBuilt();
         return tier.product.isEmpty() && (peers || (keepsData && tier.calls.isEmpty()))
                 ? assuming("majority", "these nodes form a cluster that needs a majority.")
-                : assuming("1", "these replicas keep no state, so one is enough.");
+                : new QuorumGuess("1", Optional.empty());
     }
 
     private static QuorumGuess assuming(String value, String assumption) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,7 +23,13 @@ final class SetupDraft {
             "(?m)^health .*(?:rs\\.status|isWritablePrimary|\\)\\.ismaster|cluster_state|ready=1)|--configdb|^configDB:|^image .*mysql-router");
 
     private static final String PRIMARY = "(?i).*(?:master|primary|source|main).*";
-    private static final Pattern INSTRUCTIONS = Pattern.compile("(?i).*\\.(?:sh|bash|bat|ps1|py|js|sql|md)|Makefile");
+    private static final Pattern INSTRUCTIONS =
+            Pattern.compile("(?i).*\\.(?:sh|bash|bat|ps1|py|js|sql|md)|(?!dockerfile|license)\\w+");
+    /** A script that starts the stack and then works in its containers. */
+    private static final Pattern AFTER_START =
+            Pattern.compile("(?s)\\A#!.*compose [^\\n]*\\bup\\b.*docker[^\\n]{0,40} exec ");
+    /** These lines only have names, which connect nothing. */
+    private static final Pattern NAMES = Pattern.compile("(?m)^(?:name|needs|source) .*");
 
     private final Guess guess;
     private final Lines lines;
@@ -119,9 +126,14 @@ final class SetupDraft {
             }
         } else if (!open.isEmpty()) {
             open.stream().filter(tier -> command(tier).isEmpty()).findFirst().ifPresent(this::askForStep);
-        } else if (!clusters.isEmpty()) {
-            lines.comment("Guess: the containers form the cluster without your help. init cannot verify that."
-                    + " If you run a setup step by hand, add it as the setting once.");
+        } else {
+            clusters.stream()
+                    .filter(tier -> !words(tier).isEmpty())
+                    .flatMap(tier ->
+                            script(tier, text -> AFTER_START.matcher(text).find()).stream())
+                    .findFirst()
+                    .ifPresent(file -> lines.comment("Guess: the cluster forms without the commands that " + file
+                            + " runs in its containers. If it needs them, add them as the setting once."));
         }
     }
 
@@ -154,7 +166,8 @@ final class SetupDraft {
     }
 
     private static boolean has(Stream<Clues> services, List<String> words) {
-        return services.anyMatch(service -> !service.says(FOR_HOST) && has(service.text(), words));
+        return services.anyMatch(service ->
+                !service.says(FOR_HOST) && has(NAMES.matcher(service.text()).replaceAll(""), words));
     }
 
     static boolean has(String text, List<String> words) {
@@ -215,16 +228,19 @@ final class SetupDraft {
                 .filter(any -> needsStep(tier))
                 .orElse("add the setting once, with a command that connects the servers of " + tier.name() + ".");
         lines.comment("To do: " + step + " init found no container that does this."
-                + instructions(tier)
+                + script(tier, text -> has(text, words(tier)))
                         .map(file -> " See " + file + ", which a run does not execute.")
                         .orElse(""));
     }
 
-    /** The project's script or README that has the step. */
-    private static Optional<Path> instructions(Tier tier) {
+    /** The project's script or README with such a text. */
+    private static Optional<Path> script(Tier tier, Predicate<String> text) {
         Path project = tier.first().service().at().project().path(".");
         return Code.files(List.of(project), List.of(), INSTRUCTIONS).stream()
-                .filter(file -> has(ConfigFiles.read(file), words(tier)))
+                .filter(file -> tier.members.stream()
+                        .flatMap(member -> member.files().stream())
+                        .noneMatch(own -> own.normalize().equals(file.normalize())))
+                .filter(file -> text.test(ConfigFiles.read(file)))
                 .min(Comparator.comparing(file ->
                         file.toString().endsWith(".sh") ? 0 : file.toString().endsWith(".md") ? 1 : 2))
                 .map(project::relativize);

@@ -50,9 +50,7 @@ final class Tier {
     static List<Tier> of(List<Clues> services, List<Clues> all, List<Product> products) {
         List<Optional<Product>> kinds =
                 services.stream().map(service -> Product.of(service, products)).toList();
-        List<String> pools = services.stream()
-                .flatMap(service -> Routes.pools(service).stream())
-                .toList();
+        Replicas replicas = Replicas.among(all);
         List<Tier> tiers = new ArrayList<>();
         for (Clues service : services) {
             Optional<Product> product = kinds.get(services.indexOf(service));
@@ -67,8 +65,7 @@ final class Tier {
                                     : site(service, alike));
             Tier tier = tiers.stream()
                     .filter(old -> old.product.equals(product))
-                    .filter(old ->
-                            old.isStore() ? old.cluster.equals(cluster) : areReplicas(old.first(), service, pools))
+                    .filter(old -> old.isStore() ? old.cluster.equals(cluster) : replicas.are(old.first(), service))
                     .findFirst()
                     .orElseGet(() -> new Tier(product, cluster));
             if (tier.members.isEmpty()) {
@@ -162,40 +159,6 @@ final class Tier {
                 .findFirst();
     }
 
-    /** @param pools if a balancer lists both services, its configuration decides */
-    private static boolean areReplicas(Clues one, Clues other, List<String> pools) {
-        if (pools.stream().anyMatch(one::isNamedIn) && pools.stream().anyMatch(other::isNamedIn)) {
-            return pools.stream().anyMatch(pool -> one.isNamedIn(pool) && other.isNamedIn(pool));
-        }
-        boolean sameImage = withoutDigits(one.image()).equals(withoutDigits(other.image()));
-        boolean builtApart = !one.source().isEmpty()
-                && !other.source().isEmpty()
-                && !withoutDigits(one.source()).equals(withoutDigits(other.source()));
-        // Programs in different directories are copies only if a balancer says so. Balancers differ in their settings.
-        builtApart |= one.isBuilt()
-                && other.isBuilt()
-                && !one.dockerfile().equals(other.dockerfile())
-                && !Routes.forwards(one)
-                && pools.isEmpty();
-        boolean numbered = one.stem().equals(other.stem()) && !builtApart;
-        boolean sameStart = (one.isBuilt() || one.fullImage().equals(other.fullImage()))
-                && one.source().equals(other.source())
-                && one.ports().size() == other.ports().size()
-                && withoutDigits(one.command()).equals(withoutDigits(other.command()))
-                && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one))
-                && one.dockerfile().equals(other.dockerfile())
-                && !one.hasInCode(other)
-                && !other.hasInCode(one)
-                && isGateway(one) == isGateway(other);
-        boolean sameRoutes = Routes.isReadOnly(one.name()) == Routes.isReadOnly(other.name())
-                && Routes.pools(one).equals(Routes.pools(other));
-        return sameImage && sameRoutes && (numbered || sameStart);
-    }
-
-    private static String withoutDigits(String text) {
-        return text.replaceAll("\\d", "");
-    }
-
     Clues first() {
         return members.get(0);
     }
@@ -235,6 +198,14 @@ final class Tier {
         return product.filter(Product::isBalancer).isPresent();
     }
 
+    boolean isPooler() {
+        return product.filter(Product::isPooler).isPresent();
+    }
+
+    boolean isOtherPort(int port) {
+        return product.filter(known -> known.isOtherPort(port)).isPresent();
+    }
+
     /** Whether it is a known database, broker or coordinator. */
     boolean isStore() {
         return !isBalancer() && !isApplication();
@@ -256,13 +227,16 @@ final class Tier {
 
     /** A gateway calls the services behind it, even if they wait for it. Only what stands in front calls it. */
     private boolean mayCall(Tier other) {
+        if (isPooler()) {
+            return other.isBalancer() || other.mayBeStore();
+        }
         return !other.isGateway()
                 || !isApplication()
                 || isStatic()
                 || name().matches("(?i).*(?:proxy|web|front|ui|bff|client).*");
     }
 
-    private static boolean isGateway(Clues service) {
+    static boolean isGateway(Clues service) {
         return GATEWAY.matcher(service.name()).matches()
                 || GATEWAY.matcher(service.image()).matches();
     }

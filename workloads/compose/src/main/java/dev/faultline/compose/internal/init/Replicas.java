@@ -1,0 +1,90 @@
+package dev.faultline.compose.internal.init;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether two applications or two balancers do the same job. That takes evidence: a balancer lists them
+ * together, their names are numbered, or they start alike.
+ *
+ * @param pools each text lists the servers that share a balancer's requests
+ */
+record Replicas(List<Clues> services, List<String> pools) {
+    private static final Pattern ROLE = Pattern.compile(
+            "(?m)^(?:\\w+_)?(?:ROLE|MODE|TYPE|COMMAND|PROCESS)=.*|(?<=^name .{0,60})(?:worker|consumer|cron|scheduler)");
+
+    static Replicas among(List<Clues> services) {
+        return new Replicas(
+                services,
+                services.stream()
+                        .flatMap(service -> Routes.pools(service).stream())
+                        .toList());
+    }
+
+    boolean are(Clues one, Clues other) {
+        if (isPooled(one) && isPooled(other)) {
+            return pools.stream().anyMatch(pool -> one.isNamedIn(pool) && other.isNamedIn(pool));
+        }
+        return agree(one, other, service -> withoutDigits(service.image()))
+                && agree(one, other, service -> Routes.isReadOnly(service.name()))
+                && agree(one, other, Routes::pools)
+                && (areNumbered(one, other) || startAlike(one, other));
+    }
+
+    private boolean isPooled(Clues service) {
+        return pools.stream().anyMatch(service::isNamedIn);
+    }
+
+    /** Programs in different directories are copies only if a balancer says so. Balancers differ in their settings. */
+    private boolean areNumbered(Clues one, Clues other) {
+        boolean otherSource = !one.source().isEmpty()
+                && !other.source().isEmpty()
+                && !agree(one, other, service -> withoutDigits(service.source()));
+        boolean builtApart = one.isBuilt()
+                && other.isBuilt()
+                && !agree(one, other, Clues::dockerfile)
+                && !Routes.forwards(one)
+                && pools.isEmpty();
+        return agree(one, other, Clues::stem) && !otherSource && !builtApart;
+    }
+
+    private boolean startAlike(Clues one, Clues other) {
+        return (one.isBuilt() || agree(one, other, Clues::fullImage))
+                && agree(one, other, Clues::source)
+                && agree(one, other, Clues::dockerfile)
+                && agree(one, other, service -> withoutDigits(service.command()))
+                && agree(one, other, service -> service.ports().size())
+                && agree(one, other, service -> service.service().ports().isEmpty())
+                && agree(one, other, this::isPooled)
+                && agree(one, other, Tier::isGateway)
+                && agree(one, other, Replicas::roles)
+                && agree(one, other, service -> used(service, one.image()))
+                && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one))
+                && !one.hasInCode(other)
+                && !other.hasInCode(one);
+    }
+
+    private static List<String> roles(Clues service) {
+        return ROLE.matcher(service.text()).results().map(MatchResult::group).toList();
+    }
+
+    /** The kinds of services that it refers to, other than those with this image. */
+    private Set<String> used(Clues service, String image) {
+        return services.stream()
+                .filter(other -> !other.image().equals(image) && service.refersTo(other))
+                .map(Clues::image)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean agree(Clues one, Clues other, Function<Clues, Object> trait) {
+        return trait.apply(one).equals(trait.apply(other));
+    }
+
+    private static String withoutDigits(String text) {
+        return text.replaceAll("\\d", "");
+    }
+}
