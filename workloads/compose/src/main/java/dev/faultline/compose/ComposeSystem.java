@@ -92,16 +92,16 @@ public final class ComposeSystem {
         }
         Places places = new Places(file.project().name(), trial.nodes(), trial.ports());
         Optional<Certificates> certificates = trial.certificates().map(settings -> new Certificates(settings, places));
-        StartOrder order = new StartOrder(file, trial, places, certificates);
+        Startup startup = new Startup(file, trial, places, certificates);
         Function<Node, Guest> guests = node -> new OnNode(places.on(node), node, certificates);
         Systems systems = builder(file.project().name(), trial, guests)
                 .members(places::member)
                 .nodes(places.range())
                 .hosts(places::host)
-                .images(order::images)
-                .before(order)
-                .check(order.check())
-                .once(order)
+                .images(startup.order()::images)
+                .before(startup.order())
+                .check(startup.check())
+                .once(startup)
                 .origin(new Origin(
                         sources.word(),
                         PlainYaml.of(secrets.masked()),

@@ -155,7 +155,7 @@ public final class ForeignServices {
         return (cluster, options) -> IntStream.range(
                         done.getOrDefault(cluster, 0), trial.once().size())
                 .forEach(step -> {
-                    StartOrder.runCommand(trial.once().get(step), cluster, places, trial);
+                    SetupSteps.runCommand(trial.once().get(step), cluster, places, trial);
                     done.put(cluster, step + 1);
                 });
     }

@@ -5,6 +5,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Interrupted;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.run.Console;
@@ -22,7 +23,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 
 /** {@code init --check}: a run of a few seconds without faults, which is not stored and ends with a report on each service. */
@@ -84,16 +86,34 @@ final class StackCheck {
 
     /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
     int execute(PathSearch paths) throws InterruptedException {
-        return execute(paths, false);
+        return execute(
+                (cluster, report) -> {
+                    if (workload().equals("probe")) {
+                        report.suggest(paths.alternatives(test.system(), cluster));
+                    }
+                },
+                this::print);
     }
 
     /** Reports on the services only if they do not start, and returns 0 if a path was found. */
     int find(PathSearch paths) throws InterruptedException {
-        return execute(paths, true);
+        return execute((cluster, report) -> paths.search(test.system(), cluster), (report, folder) -> {
+            if (!report.passed()) {
+                return print(report, folder);
+            }
+            console.line(paths.settle());
+            return paths.isSettled() ? ExitCode.VALID : ExitCode.INVALID;
+        });
     }
 
-    private int execute(PathSearch paths, boolean open) throws InterruptedException {
-        Optional<PathSearch> search = Optional.of(paths).filter(any -> open);
+    /**
+     * Runs the stack once.
+     *
+     * @param whileUp gets the running cluster if all services answered
+     * @param conclusion prints the result and returns the exit code
+     */
+    private int execute(BiConsumer<Cluster, StackReport> whileUp, ToIntBiFunction<StackReport, RunFolder> conclusion)
+            throws InterruptedException {
         Provider provider = source.ready(test.system().image(test.options()), console);
         try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
             RunFolder folder = new RunFolder(temporary.path());
@@ -102,19 +122,19 @@ final class StackCheck {
             runner.beforeTearDown(cluster -> {
                 if (!Interrupted.isEnding()) {
                     report.inspect(cluster);
-                    if (report.passed() && open) {
-                        paths.search(test.system(), cluster);
-                    } else if (report.passed() && workload().equals("probe")) {
-                        report.suggest(paths.alternatives(test.system(), cluster));
+                    if (report.passed()) {
+                        whileUp.accept(cluster, report);
                     }
                 }
             });
-            return Interrupted.awaited(runner::stop, () -> check(runner, folder, report, search));
+            return Interrupted.awaited(runner::stop, () -> {
+                run(runner, report);
+                return Interrupted.isEnding() ? ExitCode.UNKNOWN : conclusion.applyAsInt(report, folder);
+            });
         }
     }
 
-    private int check(Runner runner, RunFolder folder, StackReport report, Optional<PathSearch> search)
-            throws InterruptedException {
+    private static void run(Runner runner, StackReport report) throws InterruptedException {
         try {
             runner.run();
         } catch (RuntimeException e) {
@@ -125,13 +145,9 @@ final class StackCheck {
             String first = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             report.startFailed(first.replaceFirst("; (the last lines of|its last log lines).*", ""));
         }
-        if (Interrupted.isEnding()) {
-            return ExitCode.UNKNOWN;
-        }
-        if (search.isPresent() && report.passed()) {
-            console.line(search.get().settle());
-            return search.get().isSettled() ? ExitCode.VALID : ExitCode.INVALID;
-        }
+    }
+
+    private int print(StackReport report, RunFolder folder) {
         if (Files.exists(folder.history())) {
             try {
                 report.add(test.workload(), History.recover(folder.history()).history());

@@ -1,0 +1,83 @@
+package dev.faultline.compose;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.image.Check;
+import dev.faultline.harness.image.Once;
+import dev.faultline.harness.option.Options;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Takes a cluster from started containers to a finished setup. A node may be ready only after a setup step, so whoever
+ * waits for a node also starts what has become due. That needs no thread that could outlive a failed start. Once the
+ * setup is finished, a check only asks for {@link Readiness}.
+ */
+final class Startup implements Once {
+    private final Trial trial;
+    private final Places places;
+    private final Readiness readiness;
+    private final StartOrder order;
+    private final Map<Cluster, Progress> progress = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private record Progress(SetupSteps steps, AtomicBoolean advancing, AtomicBoolean finished) {}
+
+    Startup(ComposeFile file, Trial trial, Places places, Optional<Certificates> certificates) {
+        this.trial = trial;
+        this.places = places;
+        this.readiness = new Readiness(places);
+        this.order = new StartOrder(
+                file,
+                trial,
+                places,
+                certificates,
+                readiness,
+                new Conditions(trial.limits().start(), this::poll));
+    }
+
+    StartOrder order() {
+        return order;
+    }
+
+    Check check() {
+        return Check.explaining(this::poll);
+    }
+
+    private Optional<String> poll(Node node) throws Exception {
+        Cluster cluster = readiness.cluster(node);
+        Optional<String> failure = readiness.failure(node);
+        Progress setup = progress(cluster);
+        if (!setup.finished().get() && setup.advancing().compareAndSet(false, true)) {
+            try {
+                order.startDue(cluster);
+                setup.steps().tryEarly(cluster);
+            } finally {
+                setup.advancing().set(false);
+            }
+        }
+        return failure.map(
+                why -> why + setup.steps().failure().map(step -> "; " + step).orElse(""));
+    }
+
+    private Progress progress(Cluster cluster) {
+        return progress.computeIfAbsent(
+                cluster, any -> new Progress(new SetupSteps(trial, places), new AtomicBoolean(), new AtomicBoolean()));
+    }
+
+    @Override
+    public void prepare(Cluster cluster, Options options) {
+        order.startRest(cluster);
+        Progress setup = progress(cluster);
+        setup.steps().runRest(cluster, service -> order.awaitEnd(service, cluster));
+        setup.finished().set(true);
+    }
+
+    @Override
+    public void reset(Cluster cluster) {
+        order.reset(cluster);
+        progress.remove(cluster);
+    }
+}
