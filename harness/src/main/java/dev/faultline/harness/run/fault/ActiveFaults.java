@@ -84,9 +84,12 @@ final class ActiveFaults {
     }
 
     Optional<FaultWindow> find(int number) {
-        return windows().stream()
-                .filter(window -> window.planned.number() == number)
-                .findFirst();
+        for (Member member : members) {
+            if (member.window.planned.number() == number) {
+                return Optional.of(member.window);
+            }
+        }
+        return Optional.empty();
     }
 
     Optional<FaultWindow> latest() {

@@ -1,12 +1,15 @@
 package dev.faultline.node.sim;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Which files there are, by name, and what of that is not durable. */
 final class SimulatedDirectory {
-    final TreeMap<String, SimulatedFile> files = new TreeMap<>();
+    /** In no order, because every write looks a file up. See {@link #names}. */
+    final Map<String, SimulatedFile> files = new HashMap<>();
+
     final ChangeLog unsynced = new ChangeLog();
 
     private record Entry(String words, Runnable undoing) implements ChangeLog.Change {
@@ -14,6 +17,11 @@ final class SimulatedDirectory {
         public void undo() {
             undoing.run();
         }
+    }
+
+    /** The names of the files, in order. */
+    List<String> names() {
+        return files.keySet().stream().sorted().toList();
     }
 
     SimulatedFile create(long at, String name) {

@@ -58,7 +58,7 @@ public final class SimulatedDisk implements Storage {
     @Override
     public List<String> list() {
         mayFail(faults.readErrors, "the directory");
-        return List.copyOf(directory.files.keySet());
+        return directory.names();
     }
 
     @Override
@@ -251,7 +251,7 @@ public final class SimulatedDisk implements Storage {
 
     /** The files there are, whatever is wrong with the disk. */
     public List<String> files() {
-        return List.copyOf(directory.files.keySet());
+        return directory.names();
     }
 
     /** What a process would see in a file, whatever is wrong with the disk. */
@@ -283,14 +283,15 @@ public final class SimulatedDisk implements Storage {
         List<String> names = directory.crash(losing);
         List<CrashReport.FileLoss> files = new ArrayList<>();
         long now = pace.settled();
-        directory.files.forEach((name, file) -> {
+        for (String name : directory.names()) {
+            SimulatedFile file = existing(name);
             // A file whose deletion was undone has not been looked at by exit().
             file.unsynced.settle(now);
             file.unsynced.withdraw(now);
             if (file.mayLose()) {
                 files.add(file.crash(name, loss, losing));
             }
-        });
+        }
         return new CrashReport(node, incarnation, files, names);
     }
 

@@ -62,7 +62,8 @@ record GroupEnv(Env node, int group) implements Env {
 
         /** The names are kept, because each log entry causes several writes. */
         private String named(String file) {
-            return names.computeIfAbsent(file, prefix::concat);
+            String known = names.get(file);
+            return known != null ? known : names.computeIfAbsent(file, prefix::concat);
         }
 
         @Override

@@ -12,10 +12,10 @@ import dev.faultline.node.internal.sharded.data.Span;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The shards that one group stores, with their records, and the group's side of splits, merges and moves. */
@@ -86,23 +86,34 @@ final class Shards {
         return true;
     }
 
-    /** What the records in the part's spans and ranges hold. */
+    /** What the records in the part's spans and ranges hold. The group must {@linkplain #serve serve} those ranges. */
     <V> SortedMap<Key, V> read(Part part, Function<Versioned, V> content) {
         SortedMap<Key, V> found = new TreeMap<>();
         for (Span span : part.transaction().reads()) {
-            Range positions = options.placement().positions(span);
-            for (Shard shard : shards) {
-                if (shard.range.overlaps(positions)) {
-                    for (Map.Entry<Key, Versioned> record :
-                            span.of(shard.records).entrySet()) {
-                        if (part.covers(position(record.getKey()))) {
-                            found.put(record.getKey(), content.apply(record.getValue()));
-                        }
-                    }
+            if (span.isOneKey()) {
+                Key key = new Key(span.table(), span.from(), 0);
+                Versioned record = part.covers(position(key)) ? get(key) : Versioned.ABSENT;
+                if (record.version() > 0) {
+                    found.put(key, content.apply(record));
                 }
+            } else {
+                scan(part, span, (key, record) -> found.put(key, content.apply(record)));
             }
         }
         return found;
+    }
+
+    private void scan(Part part, Span span, BiConsumer<Key, Versioned> each) {
+        Range positions = options.placement().positions(span);
+        for (Shard shard : shards) {
+            if (shard.range.overlaps(positions)) {
+                span.of(shard.records).forEach((key, record) -> {
+                    if (part.covers(position(key))) {
+                        each.accept(key, record);
+                    }
+                });
+            }
+        }
     }
 
     Versioned get(Key key) {

@@ -27,25 +27,10 @@ import java.util.stream.Stream;
  */
 public final class Codec<T> {
 
-    private static final List<Key.Table> TABLES = List.of(Key.Table.values());
-
-    /** Most records that travel are of these types, so they do without reflection. */
     private static final Map<Class<?>, Format<?>> BY_HAND = Map.of(
-            Key.class,
-            new Format<Key>(
-                    (to, key) -> to.u8(key.table().ordinal()).signed(key.id()).signed(key.sub()),
-                    from -> new Key(oneOf(TABLES, from), from.signed(), from.signed())),
-            Span.class,
-            new Format<Span>(
-                    (to, span) ->
-                            to.u8(span.table().ordinal()).signed(span.from()).signed(span.to()),
-                    from -> new Span(oneOf(TABLES, from), from.signed(), from.signed())),
-            Range.class,
-            new Format<Range>(
-                    (to, range) -> to.signed(range.from()).signed(range.to()),
-                    from -> new Range(from.signed(), from.signed())));
+            Part.class, new Format<>(ByHand::writePart, ByHand::readPart),
+            ReadWriteSet.class, new Format<>(ByHand::writeTransaction, ByHand::readTransaction));
 
-    public static final Codec<Frame> FRAME = new Codec<>(Frame.class);
     public static final Codec<Request> REQUEST = new Codec<>(Request.class);
     public static final Codec<Answer> ANSWER = new Codec<>(Answer.class);
 
@@ -60,21 +45,22 @@ public final class Codec<T> {
     }
 
     public byte[] encode(T value) {
-        ByteWriter to = new ByteWriter();
-        write(to, value);
-        return to.toBytes();
+        return encode(new ByteWriter(), value);
     }
 
     /** @throws MalformedException if these bytes are not exactly one value */
     public T decode(byte[] bytes) {
-        return read(new ByteReader(bytes));
+        return decode(new ByteReader(bytes));
     }
 
-    void write(ByteWriter to, T value) {
+    /** What the writer has so far, followed by the value. */
+    byte[] encode(ByteWriter to, T value) {
         format.writer.accept(to, value);
+        return to.toBytes();
     }
 
-    T read(ByteReader from) {
+    /** Decodes all that the reader has left. */
+    T decode(ByteReader from) {
         T value = type.cast(format.reader.apply(from));
         from.end();
         return value;
@@ -89,7 +75,12 @@ public final class Codec<T> {
     private static Format<?> collection(ParameterizedType type) {
         Type[] arguments = type.getActualTypeArguments();
         if (type.getRawType() == List.class) {
-            return list(format(arguments[0]));
+            return arguments[0] == Span.class
+                    ? new Format<>(ByHand::writeSpans, ByHand::readSpans)
+                    : list(format(arguments[0]));
+        }
+        if (type.getRawType() == SortedMap.class && arguments[0] == Key.class && arguments[1] == Versioned.class) {
+            return new Format<>(ByHand::writeRecords, ByHand::readRecords);
         }
         return map(format(arguments[0]), format(arguments[1]), type.getRawType() == SortedMap.class);
     }
@@ -205,7 +196,7 @@ public final class Codec<T> {
         return type.isInterface() ? Stream.of(type.getPermittedSubclasses()).flatMap(Codec::leaves) : Stream.of(type);
     }
 
-    private static <E> E oneOf(List<E> choices, ByteReader from) {
+    static <E> E oneOf(List<E> choices, ByteReader from) {
         int number = from.u8();
         if (number >= choices.size()) {
             throw new MalformedException("variant " + number + " of only " + choices.size());

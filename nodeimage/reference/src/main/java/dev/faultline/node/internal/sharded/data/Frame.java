@@ -14,6 +14,15 @@ public sealed interface Frame {
     /** The first byte of a {@link Consensus} frame. */
     byte RAFT = 'R';
 
+    /** The second byte of a {@link Call}. */
+    int CALL = 0;
+
+    /** The second byte of a {@link ClientCall}. */
+    int CLIENT_CALL = 1;
+
+    /** The second byte of a {@link Return}. */
+    int RETURN = 3;
+
     /** A message between the replicas of one Raft group. Most frames are of this kind, so it only gets a short header. */
     @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
     record Consensus(int group, byte[] message) implements Frame {
@@ -33,18 +42,33 @@ public sealed interface Frame {
      *
      * @param caller the node that waits for the answer, which may differ from the node that relays the call
      */
-    record Call(int caller, long id, int group, Request request) implements Frame {}
+    record Call(int caller, long id, int group, Request request) implements Frame {
+        @Override
+        public byte[] encode() {
+            return Codec.REQUEST.encode(begin(CALL).varint(caller).signed(id).varint(group), request);
+        }
+    }
 
     /** A client's request for a router, which stops working on it when the client gives up. */
-    record ClientCall(long id, int timeoutMillis, Request request) implements Frame {}
+    record ClientCall(long id, int timeoutMillis, Request request) implements Frame {
+        @Override
+        public byte[] encode() {
+            return Codec.REQUEST.encode(begin(CLIENT_CALL).signed(id).varint(timeoutMillis), request);
+        }
+    }
 
     /** The answer to the call with this caller and ID. For a client, the caller is 0. */
-    record Return(int caller, long id, Answer answer) implements Frame {}
+    record Return(int caller, long id, Answer answer) implements Frame {
+        @Override
+        public byte[] encode() {
+            return Codec.ANSWER.encode(begin(RETURN).varint(caller).signed(id), answer);
+        }
+    }
 
-    default byte[] encode() {
-        ByteWriter to = new ByteWriter().u8(MAGIC);
-        Codec.FRAME.write(to, this);
-        return to.toBytes();
+    byte[] encode();
+
+    private static ByteWriter begin(int kind) {
+        return new ByteWriter().u8(MAGIC).u8(kind);
     }
 
     static boolean isFrame(byte[] bytes) {
@@ -59,6 +83,13 @@ public sealed interface Frame {
         if (!isFrame(bytes)) {
             throw new MalformedException("not a frame of the sharded cluster");
         }
-        return Codec.FRAME.read(new ByteReader(bytes, 1));
+        ByteReader from = new ByteReader(bytes, 1);
+        int kind = from.u8();
+        return switch (kind) {
+            case CALL -> new Call(from.natural(), from.signed(), from.natural(), Codec.REQUEST.decode(from));
+            case CLIENT_CALL -> new ClientCall(from.signed(), from.natural(), Codec.REQUEST.decode(from));
+            case RETURN -> new Return(from.natural(), from.signed(), Codec.ANSWER.decode(from));
+            default -> throw new MalformedException("no frame is of kind " + kind);
+        };
     }
 }

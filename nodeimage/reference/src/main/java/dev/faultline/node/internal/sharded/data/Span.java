@@ -11,6 +11,11 @@ public record Span(Key.Table table, long from, long to) {
         return new Span(key.table(), key.id(), key.id() + 1);
     }
 
+    /** Whether it can hold only the key whose {@code id} is {@code from} and whose {@code sub} is 0. */
+    public boolean isOneKey() {
+        return to == from + 1 && (table == Key.Table.ROW || table == Key.Table.LIST);
+    }
+
     public boolean contains(Key key) {
         return key.table() == table && key.id() >= from && key.id() < to;
     }
