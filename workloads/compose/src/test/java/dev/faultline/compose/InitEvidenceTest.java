@@ -131,6 +131,18 @@ class InitEvidenceTest {
         brokers that advertise their addresses | k: {image: kafka, networks: {n: {ipv4_address: 10.1.1.2}}, \
           environment: ['KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://10.1.1.2:9092']}} ~ \
           networks: {n: {ipam: {config: [{subnet: 10.1.1.0/24}]}} | - | port: 9092 client: kafka
+        a certificate that a mounted directory lacks | lb: {image: nginx, volumes: ['./n.conf:/n.conf', './tls:/etc/tls']}, \
+          app: {image: a/app, expose: [81]} | tls/README >> none ;; \
+          n.conf >> server { listen 80; ssl_certificate /etc/tls/site.crt; location / { proxy_pass http://app:81; } } \
+          | # To do: supply tls/site.crt, unless a container creates it. lb needs it.
+        a file that a Dockerfile copies | app: {build: app, expose: [81]} | app/Dockerfile >> FROM node ~ COPY site.pem /etc/ \
+          | # To do: supply app/site.pem, unless a container creates it. app needs it.
+        a balancer that redirects to HTTPS | lb: {image: haproxy, ports: [80, 443], volumes: ['./h.cfg:/h.cfg']}, \
+          app: {image: a/app, expose: [81]} | h.cfg >> listen web ~ bind :80 ~ bind :443 ssl ~ \
+          redirect scheme https if !{ ssl_fc } ~ server a app:81 | # To do: add the setting tls
+        a variable that this balancer does not read | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, \
+          app: {image: a/app, expose: [81], environment: [VIRTUAL_HOST=shop.test], healthcheck: {test: 'curl localhost/up'}} \
+          | n.conf >> server { listen 80; location /api { proxy_pass http://app:81; } } | # To do: replace {path}
         one missing key in two services | e1: &a {image: etcd, volumes: ['./a.key:/a.key']}, e2: *a \
           | - | path not found: ./a.key (in 2 places) nodes:
         """)

@@ -56,6 +56,7 @@ public final class Draft {
             lines.comment("Guess: these services are not part of the system under test, and run without faults: "
                     + guess.others().stream().map(Clues::name).collect(Collectors.joining(", ")) + ".");
         }
+        guess.tiers().forEach(tier -> new TlsDraft(tier.first(), lines).askForMissingFiles());
         if (names.size() == 1) {
             addTier(guess.entry());
         } else {

@@ -35,12 +35,17 @@ record Location(String host, String pattern, String from, String to, String targ
     static List<Location> of(Tier tier, int port) {
         String text = tier.first().text();
         List<String> sections = Routes.sections(tier.first(), port);
-        List<Location> found = Stream.of(
+        List<Location> configured = Stream.concat(
                         sections.stream().flatMap(server -> nginx(server, text)),
-                        sections.stream().flatMap(frontend -> haproxy(frontend, text)),
+                        sections.stream().flatMap(frontend -> haproxy(frontend, text)))
+                .toList();
+        List<Location> found = Stream.of(
+                        configured.stream(),
                         // The labels of Traefik's own container route to its dashboard.
                         traefik(text.replaceAll("(?m)^traefik\\..*", ""), ANY),
+                        // A balancer that has rules of its own reads no labels or variables of other services.
                         tier.calls.stream()
+                                .filter(called -> configured.isEmpty())
                                 .flatMap(called -> traefik(
                                         called.first().text(), called.first().name())),
                         caddy(text),

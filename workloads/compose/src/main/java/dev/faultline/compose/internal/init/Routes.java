@@ -23,9 +23,10 @@ final class Routes {
     private static final Pattern SECONDARY = Pattern.compile("(?i)^(?:frontend|listen) (?!\\S*(?:write|primary|master))"
             + "\\S*(?:read|replica|standby|slave|secondary|[-_]ro\\b|stats|admin|mgmt|manage|ui\\b|console|dashboard)");
 
-    /** Traefik's setting that redirects all requests of an entry point. */
+    /** The settings with which Traefik and HAProxy redirect all plain requests. */
     private static final Pattern ONLY_HTTPS =
-            Pattern.compile("(?i)http\\.redirect(?:ions|])|\nredirections:|Redirect\\.EntryPoint");
+            Pattern.compile("(?i)http\\.redirect(?:ions|])|\nredirections:|Redirect\\.EntryPoint"
+                    + "|redirect scheme https(?: code \\d+)? (?:if ! ?|unless )\\{ ssl_fc }");
 
     private Routes() {}
 

@@ -1,12 +1,13 @@
 package dev.faultline.compose.internal.init;
 
+import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes the setting {@code tls} from the files that a server's settings name and that the project mounts into it. */
+/** Finds the certificates that a server's settings name, to write the setting {@code tls} or to ask for missing ones. */
 record TlsDraft(Clues server, Lines lines) {
     private static final String FILE = "[=: ]+\\[?(\\S+\\.(?:pem|crt|cer|key))";
     private static final Pattern AUTHORITY =
@@ -14,6 +15,28 @@ record TlsDraft(Clues server, Lines lines) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?i)(?:(?<!(?:ca|peer).?)cert[-_]?file|tlscert|CertificateKeyFile|PEMKeyFile)" + FILE);
     private static final Pattern KEY = Pattern.compile("(?i)(?:(?<!peer.)[-_\\s]key[-_]file|tlskey)" + FILE);
+    private static final Pattern SERVED = Pattern.compile("\\b(?:ssl_certificate|SSLCertificateFile|crt)" + FILE);
+
+    /** A server does not start without its certificate, and projects rarely publish that. */
+    void askForMissingFiles() {
+        Setting service = server.service().at();
+        Stream<Path> copied = Dockerfile.context(service).stream()
+                .flatMap(context -> Dockerfile.of(service)
+                        .copied()
+                        .filter(source -> source.matches("[\\w./-]+\\.(?:pem|crt|cer|key)"))
+                        .flatMap(source -> ConfigFiles.resolve(context, source).stream()));
+        // A missing file that is mounted by itself has a comment already.
+        Stream<Path> inDirectories = mounted(SERVED)
+                .filter(file -> ConfigFiles.mounts(service).stream()
+                        .noneMatch(mount ->
+                                mount.kind().equals("bind") && mount.path().equals(file)));
+        Stream.concat(copied, inDirectories)
+                .filter(Files::notExists)
+                .map(file -> file.startsWith(service.project().path(".")) ? fromProject(file) : file.toString())
+                .distinct()
+                .forEach(file -> lines.comment(
+                        "To do: supply " + file + ", unless a container creates it. " + server.name() + " needs it."));
+    }
 
     /** A server may ask for a client's certificate, and usually accepts its own. */
     void write() {
@@ -31,18 +54,25 @@ record TlsDraft(Clues server, Lines lines) {
     }
 
     private Optional<String> find(String setting, Pattern pattern) {
-        Path project = server.service().at().project().path(".");
+        return mounted(pattern)
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(file -> setting + ": " + Credentials.inQuotes(fromProject(file)));
+    }
+
+    /** Where the project would have the file that this setting of the server names. */
+    private Stream<Path> mounted(Pattern pattern) {
         return server.find(pattern).stream()
                 .flatMap(named -> ConfigFiles.mounts(server.service().at()).stream()
                         .filter(mount -> mount.kind().equals("bind"))
                         .flatMap(
                                 mount -> inside(named, mount.target())
                                         .flatMap(rest -> ConfigFiles.resolve(mount.path(), rest))
-                                        .stream()))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(file -> setting + ": "
-                        + Credentials.inQuotes(project.relativize(file).toString()));
+                                        .stream()));
+    }
+
+    private String fromProject(Path file) {
+        return server.service().at().project().path(".").relativize(file).toString();
     }
 
     /** The part of a path below a mount. A relative path, such as {@code certs/ca.pem}, may begin with the mount's name. */
