@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,13 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every simulated failure that release 0.2 stored is reproduced byte for byte: the same timing, faults and final reads. */
+/** Every simulated failure that releases 0.2 and 0.3 stored is reproduced byte for byte: the same timing, faults and final reads. */
 class ReplayedFromReleaseTest {
     private static List<RunFolder> failures;
 
     @BeforeAll
-    static void unpack(@TempDir Path results) throws IOException {
-        failures = StoredRelease.unpack("0.2", results).stream()
+    static void unpack(@TempDir Path of02, @TempDir Path of03) throws IOException {
+        failures = Stream.concat(StoredRelease.unpack("0.2", of02).stream(), StoredRelease.unpack("0.3", of03).stream())
                 .filter(run -> Files.exists(run.recipe()))
                 .toList();
     }

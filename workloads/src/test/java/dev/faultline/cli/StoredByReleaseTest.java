@@ -33,7 +33,7 @@ import picocli.CommandLine;
 
 /**
  * Today's commands open what the releases stored. Release 0.1 ran on etcd in containers and in simulation, from the command line, a suite,
- * a nightly run and a trial; release 0.2 ran in simulation and from a Compose file.
+ * a nightly run and a trial; releases 0.2 and 0.3 ran in simulation and from Compose files.
  */
 class StoredByReleaseTest {
     private static final String STALE_READ = "single-leader-register/2026-12-17T21.40.00";
@@ -42,7 +42,7 @@ class StoredByReleaseTest {
     Path results;
 
     @ParameterizedTest
-    @CsvSource({"0.1, 7", "0.2, 17"})
+    @CsvSource({"0.1, 7", "0.2, 17", "0.3, 33"})
     void every_run_is_judged_as_it_was(String release, int stored) throws IOException {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
         assertThat(runs).hasSize(stored);
@@ -62,7 +62,7 @@ class StoredByReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1, " + STALE_READ, "0.2, single-leader-register/2026-12-26T04.35.51"})
+    @CsvSource({"0.1, " + STALE_READ, "0.2, single-leader-register/2026-12-26T04.35.51", "0.3, single-leader-register/2026-12-29T05.23.18"})
     void reports_index_and_server_show_all_of_them_whole(String release, String withStory) throws Exception {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
         String[] command = Stream.concat(
