@@ -14,6 +14,12 @@ public record Finding(String checker, Verdict verdict, Map<String, Object> detai
     /** The key of a one-sentence detail that should be shown together with a valid verdict. */
     public static final String REMARK = "remark";
 
+    /**
+     * The key of a list of short phrases that name what a valid verdict does not cover. Each completes "not checked:", and
+     * says how the user could have it checked, as in {@code duplicates (--option duplicates=allowed)}.
+     */
+    public static final String NOT_CHECKED = "not checked";
+
     public Finding {
         if (checker.isBlank()) {
             throw new IllegalArgumentException("checker: a finding names its checker");

@@ -4,11 +4,40 @@ package dev.faultline.checkers.verdict;
  * The checker could not decide whether the history is valid.
  *
  * @param cause the reason, as one line; never blank
+ * @param kind what sort of reason it is, which decides the remedy that a report suggests
  */
-public record Unknown(String cause) implements Verdict {
+public record Unknown(String cause, Kind kind) implements Verdict {
     public Unknown {
         if (cause.isBlank()) {
             throw new IllegalArgumentException("cause: an unknown verdict names its cause");
+        }
+    }
+
+    /** With a reason of no particular kind. */
+    public Unknown(String cause) {
+        this(cause, Kind.OTHER);
+    }
+
+    /** Why a checker cannot decide. */
+    public enum Kind {
+        /** The history has operations or values that the checker does not understand. */
+        UNREADABLE,
+        /** The history lacks the operations that could have shown a violation. */
+        NOTHING_TESTED,
+        /** No read shows the final state. */
+        NO_FINAL_READ,
+        /** The final state is wrong, but the reads that show it may be stale. */
+        MAY_BE_STALE,
+        /** Operations of unknown outcome could explain what looks wrong. */
+        UNKNOWN_OUTCOMES,
+        /** The search ran out of time, steps or memory. */
+        LIMIT,
+        /** Any other reason. */
+        OTHER;
+
+        /** An unknown verdict of this kind. */
+        public Verdict because(String cause) {
+            return new Unknown(cause, this);
         }
     }
 }

@@ -24,24 +24,26 @@ public sealed interface Verdict permits Valid, Invalid, Unknown {
     }
 
     /**
-     * Combines verdicts: the first invalid one; otherwise unknown, with all causes; otherwise valid. An empty list
-     * gives unknown, because nothing was checked.
+     * Combines verdicts: the first invalid one; otherwise unknown, with all causes and the kind of the first;
+     * otherwise valid. An empty list gives unknown, because nothing was checked.
      */
     static Verdict compose(List<Verdict> verdicts) {
         Set<String> causes = new LinkedHashSet<>();
+        Unknown.Kind first = Unknown.Kind.OTHER;
         for (Verdict verdict : verdicts) {
             if (verdict instanceof Invalid) {
                 return verdict;
             }
             if (verdict instanceof Unknown unknown) {
+                first = causes.isEmpty() ? unknown.kind() : first;
                 causes.add(unknown.cause());
             }
         }
         if (verdicts.isEmpty()) {
-            return unknown("nothing was checked");
+            return Unknown.Kind.NOTHING_TESTED.because("nothing was checked");
         }
         if (!causes.isEmpty()) {
-            return unknown(String.join("; ", causes));
+            return first.because(String.join("; ", causes));
         }
         return verdicts.size() == 1 ? verdicts.get(0) : valid();
     }

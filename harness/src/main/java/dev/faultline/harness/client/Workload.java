@@ -198,6 +198,14 @@ public interface Workload<S extends Service> {
     Checker checker(Options options);
 
     /**
+     * What a valid run with these options leaves unchecked, in the form of {@link
+     * dev.faultline.checkers.verdict.Finding#NOT_CHECKED}. Name only what the user could change. Default: nothing.
+     */
+    default List<String> notChecked(Options options) {
+        return List.of();
+    }
+
+    /**
      * The values that {@code hunt} may choose for options that change only the load, by option name. Every combination
      * must be valid on this system, and none may change which guarantee is checked. Default: none.
      */

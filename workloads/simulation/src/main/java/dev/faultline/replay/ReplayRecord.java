@@ -11,6 +11,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.systems.leader.ProgramVersion;
+import dev.faultline.replay.internal.AsRelease03;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  * @param verdict {@code invalid} or {@code unknown}
  * @param sentence the verdict's reason
  */
-@Format(value = 2, upgrades = OneRoundOfFinalReads.class)
+@Format(
+        value = 3,
+        upgrades = {OneRoundOfFinalReads.class, AsRelease03.class})
 public record ReplayRecord(
         long seed,
         String programVersion,

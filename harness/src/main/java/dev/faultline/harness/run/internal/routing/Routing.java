@@ -4,6 +4,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.List;
@@ -31,12 +32,16 @@ public enum Routing {
             "balanced");
 
     /**
-     * The options of a system and a workload, with {@code routing} if it is among the given names. A run that does not
-     * ask for a routing therefore stores and shows no such option.
+     * The options of a system and a workload, with {@code routing} and the option of an {@link OldReplay} if they are
+     * among the given names. A run that asks for neither therefore stores and shows no such option.
      */
     public static List<Option> withOptionsOf(SystemUnderTest system, Workload<?> workload, Set<String> given) {
         boolean added = given.contains(OPTION.name()) && !isTaken(system, workload);
-        return Stream.concat(declared(system, workload), added ? Stream.of(OPTION) : Stream.empty())
+        return Stream.of(
+                        declared(system, workload),
+                        added ? Stream.of(OPTION) : Stream.<Option>empty(),
+                        Stream.of(OldReplay.OPTION).filter(option -> given.contains(option.name())))
+                .flatMap(options -> options)
                 .toList();
     }
 

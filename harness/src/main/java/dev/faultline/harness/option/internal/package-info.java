@@ -1,0 +1,5 @@
+/** Options that Faultline sets itself. */
+@NullMarked
+package dev.faultline.harness.option.internal;
+
+import org.jspecify.annotations.NullMarked;

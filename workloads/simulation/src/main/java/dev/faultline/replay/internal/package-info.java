@@ -1,0 +1,5 @@
+/** Upgrades of stored replays. */
+@NullMarked
+package dev.faultline.replay.internal;
+
+import org.jspecify.annotations.NullMarked;
