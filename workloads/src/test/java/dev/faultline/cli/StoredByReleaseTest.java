@@ -62,7 +62,11 @@ class StoredByReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1, " + STALE_READ, "0.2, single-leader-register/2026-12-26T04.35.51", "0.3, single-leader-register/2026-12-29T05.23.18"})
+    @CsvSource({
+        "0.1, " + STALE_READ,
+        "0.2, single-leader-register/2026-12-26T04.35.51",
+        "0.3, single-leader-register/2026-12-29T05.23.18"
+    })
     void reports_index_and_server_show_all_of_them_whole(String release, String withStory) throws Exception {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
         String[] command = Stream.concat(
