@@ -16,6 +16,17 @@ record Condition(String status, Optional<Selector> place, Optional<String> value
     private static final Pattern FORM =
             Pattern.compile("(?s)(?:([2-5])(\\d\\d|xx)(?:\\s+|$))?(?:no\\s+([/$]\\S*)|([/$][^=]*?)\\s*=\\s*(.*))?");
 
+    enum Truth {
+        TRUE,
+        FALSE,
+        /** The body may be truncated, or is not in a form that the test can read. */
+        UNDECIDED;
+
+        static Truth of(boolean holds) {
+            return holds ? TRUE : FALSE;
+        }
+    }
+
     /** @throws IllegalArgumentException if the text is not a condition */
     static Condition of(String text) {
         Matcher form = FORM.matcher(text.strip());
@@ -30,20 +41,29 @@ record Condition(String status, Optional<Selector> place, Optional<String> value
                 Optional.ofNullable(form.group(5)));
     }
 
-    boolean holds(Reply reply) {
+    Truth test(Reply reply) {
         if (!Integer.toString(reply.status()).startsWith(status)) {
-            return false;
+            return Truth.FALSE;
         }
         if (place.isEmpty()) {
-            return true;
+            return Truth.TRUE;
+        }
+        if (reply.isEncoded() || reply.isCut()) {
+            return Truth.UNDECIDED;
         }
         Optional<JsonNode> found = place.get().find(reply.content());
-        // An error page or a truncated body lacks every field, so only a JSON document can show that one is missing.
-        return value.isEmpty()
-                ? found.isEmpty() && reply.content().isContainerNode()
-                : reply.isComplete()
-                        && found.map(node -> node.isTextual() ? node.asText() : node.toString())
-                                .equals(value);
+        if (value.isEmpty()) {
+            // An error page lacks every field, so only a JSON document can show that one is missing.
+            return reply.content().isContainerNode() ? Truth.of(found.isEmpty()) : Truth.UNDECIDED;
+        }
+        if (found.isEmpty()) {
+            return reply.isJson() || reply.isEmpty() ? Truth.FALSE : Truth.UNDECIDED;
+        }
+        String text =
+                found.get().isTextual() ? found.get().asText() : found.get().toString();
+        return !reply.isComplete() && value.get().startsWith(text)
+                ? Truth.UNDECIDED
+                : Truth.of(text.equals(value.get()));
     }
 
     /** A test of the body is more specific than an exact status, which is more specific than a class of statuses. */

@@ -156,6 +156,8 @@ final class Connection implements AutoCloseable {
         settings.headers().forEach(message::setHeader);
         message.setHeader("User-Agent", "faultline");
         message.setHeader("Accept", "application/json, */*;q=0.5");
+        // Without this header, a server may choose any content coding (RFC 9110, section 12.5.3).
+        message.setHeader("Accept-Encoding", "identity");
         request.headers().forEach(message::setHeader);
         byte[] body = request.body() == null ? new byte[0] : request.body().getBytes(UTF_8);
         if (body.length > 0 || List.of("POST", "PUT", "PATCH").contains(request.method())) {

@@ -14,11 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +40,9 @@ public final class HttpClients implements TakesOperations {
 
     /** By section and function. */
     private final Map<String, Map<String, Endpoint>> sections = new HashMap<>();
+
+    /** The elements that each run has added, for as long as the run holds its options. */
+    private final Map<Options, Set<Object>> added = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Function<Node, String> server;
     private final Login login;
@@ -177,7 +184,12 @@ public final class HttpClients implements TakesOperations {
         Clock clock = Clock.system();
         Sender sender =
                 new Sender(new Connection(Server.of(URI.create(server.apply(node)), node, login), clock), clock);
-        return new HttpProcess(endpoints(workload), sender, timeout, resends(options));
+        return new HttpProcess(
+                endpoints(workload),
+                sender,
+                timeout,
+                resends(options),
+                added.computeIfAbsent(options, run -> ConcurrentHashMap.newKeySet()));
     }
 
     /** Without a workload, the client can only probe: {@code read} means something else in each of the others. */

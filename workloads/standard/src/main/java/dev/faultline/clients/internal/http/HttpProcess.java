@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoints the workload's operations, by function
  * @param resends whether a request with an idempotency key is sent again after an unknown outcome
+ * @param added the elements that any process of the run has sent to a paged set, except in adds that failed
  */
-record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration timeout, boolean resends)
+record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration timeout, boolean resends, Set<Object> added)
         implements ClientProcess {
     private static final Keyword ATTEMPTS = Keyword.of("attempts");
 
@@ -34,6 +37,15 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
             return Completion.fail(invocation.value(), "not sent: the client declares no " + invocation.function());
         }
         Map<String, Object> values = placeholders(endpoint, invocation);
+        if (addsToPages(invocation)) {
+            Object element = Objects.requireNonNull(values.get("value"));
+            added.add(element);
+            Completion completion = perform(endpoint, invocation, values);
+            if (completion.outcome() == Completion.Outcome.FAIL) {
+                added.remove(element);
+            }
+            return completion;
+        }
         if (!endpoint.template().uses("account")) {
             return perform(endpoint, invocation, values);
         }
@@ -46,6 +58,13 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
             }
         }
         return Completion.ok(invocation.value());
+    }
+
+    private boolean addsToPages(Invocation invocation) {
+        Endpoint read = endpoints.get("read");
+        return invocation.function().equals("add")
+                && read != null
+                && read.pages().style() != Pages.Style.SINGLE;
     }
 
     /** The operations' values are described in the manual's page on the client protocol. */
@@ -84,14 +103,14 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
             return switch (sent.meaning()) {
                 case OK ->
                     Completion.ok(
-                            endpoint.signature().settings().contains("result")
+                            endpoint.signature().hasResult()
                                     ? keyed(argument, result(endpoint, values, sent, deadline))
                                     : withAttempts(argument, sent.attempts()));
                 case ABSENT -> Completion.ok(keyed(argument, absent(endpoint)));
                 case REJECTED ->
                     Completion.fail(argument, Objects.requireNonNull(Signature.REJECTIONS.get(invocation.function())));
                 case FAILED -> Completion.fail(argument, sent.error());
-                case UNKNOWN -> Completion.info(argument, sent.error());
+                case UNKNOWN -> Completion.info(argument, unknown(endpoint, sent));
             };
         } catch (MissingPage e) {
             return Completion.info(argument, String.valueOf(e.getMessage()));
@@ -101,11 +120,24 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
         }
     }
 
+    /** The error of an unknown outcome. A probe checks no data, so any reply that is not ok only counts as downtime. */
+    private static String unknown(Endpoint endpoint, Sent sent) throws UnusableReply {
+        Reply reply = sent.reply();
+        if (reply != null && !endpoint.signature().section().equals(Signature.PROBE)) {
+            Optional<String> gap =
+                    endpoint.outcomes().gap(reply, endpoint.signature().hasResult());
+            if (gap.isPresent()) {
+                throw new UnusableReply(gap.get());
+            }
+        }
+        return sent.error();
+    }
+
     private Object result(Endpoint endpoint, Map<String, Object> values, Sent sent, long deadline) throws Exception {
-        Reply reply = Objects.requireNonNull(sent.reply());
+        Reply reply = whole(sent);
         return switch (endpoint.signature().section()) {
             case "set" ->
-                endpoint.pages().read(endpoint, values, reply, next -> page(endpoint, next, deadline)).stream()
+                endpoint.pages().read(endpoint, values, reply, added, next -> page(endpoint, next, deadline)).stream()
                         .sorted()
                         .toList();
             case "bank" -> endpoint.results().balances(reply);
@@ -123,7 +155,15 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
                             ? "the pages did not end within --op-timeout; raise it, or request larger pages"
                             : "a page after the first failed: " + sent.error());
         }
-        return Objects.requireNonNull(sent.reply());
+        return whole(sent);
+    }
+
+    private static Reply whole(Sent sent) throws MissingPage {
+        Reply reply = Objects.requireNonNull(sent.reply());
+        if (reply.isCut() && reply.hasBody()) {
+            throw new MissingPage(sent.error());
+        }
+        return reply;
     }
 
     private static @Nullable Object absent(Endpoint endpoint) {

@@ -1,13 +1,26 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.clients.internal.http.Condition.Truth;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides what a reply means. The most specific condition that holds wins; with none, or a tie, the outcome is unknown. */
+/**
+ * Decides what a reply means. The most specific condition that holds wins, except that a test of the body under {@code
+ * absent} or {@code rejected} always wins over {@code ok}. The outcome is unknown if no condition holds, if two tie, or
+ * if a test of the body that cannot be evaluated might have changed it.
+ */
 record Outcomes(Map<Condition, Meaning> meanings) {
+    /** These client errors ask for another attempt, and say nothing about the data. */
+    private static final Set<Integer> TRY_AGAIN = Set.of(408, 421, 425, 429);
+
     /** 202 (accepted for later) and 206 (partial content) do not say that an operation is complete. */
     private static final List<String> OK_BY_DEFAULT = List.of("200", "201", "204");
 
@@ -56,15 +69,67 @@ record Outcomes(Map<Condition, Meaning> meanings) {
     }
 
     Meaning of(Reply reply) {
-        Meaning meaning = Meaning.UNKNOWN;
-        int best = -1;
-        for (Map.Entry<Condition, Meaning> entry : meanings.entrySet()) {
-            int specificity = entry.getKey().specificity();
-            if (specificity >= best && entry.getKey().holds(reply)) {
-                meaning = specificity > best || meaning == entry.getValue() ? entry.getValue() : Meaning.UNKNOWN;
-                best = specificity;
-            }
+        Map<Condition, Meaning> best = best(reply);
+        Set<Meaning> candidates = new HashSet<>(best.values());
+        if (best.keySet().stream().allMatch(condition -> condition.place().isEmpty())) {
+            candidates.addAll(undecided(reply).values());
         }
-        return meaning;
+        return !best.isEmpty() && candidates.size() == 1 ? candidates.iterator().next() : Meaning.UNKNOWN;
+    }
+
+    /**
+     * Why a reply of unknown meaning shows a gap in the declaration, and not just an error of the system. Checkers skip
+     * such a reply, although it may be the very one that shows a loss.
+     *
+     * @param hasResult whether the operation returns data. A write of unknown outcome still takes part in the check.
+     */
+    Optional<String> gap(Reply reply, boolean hasResult) {
+        Map<Condition, Meaning> best = best(reply);
+        Set<Meaning> held = EnumSet.noneOf(Meaning.class);
+        held.addAll(best.values());
+        if (held.size() > 1) {
+            return Optional.of("the conditions of "
+                    + held.stream().map(Meaning::setting).collect(Collectors.joining(" and ")) + " hold for " + reply);
+        }
+        boolean answer =
+                reply.status() / 100 == 2 || (reply.status() / 100 == 4 && !TRY_AGAIN.contains(reply.status()));
+        // For a read, a missing body may also be how the server says that it has nothing.
+        boolean interrupted = reply.isCut() && (reply.hasBody() || !hasResult);
+        if (!answer || interrupted || (hasResult ? held.contains(Meaning.FAILED) : !held.contains(Meaning.OK))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                undecided(reply).isEmpty()
+                        ? "no condition holds for " + reply
+                        : "a test of the body cannot be evaluated, because the body "
+                                + (reply.isComplete() ? "is not a JSON document: " : "may be truncated: ") + reply);
+    }
+
+    /** The conditions that hold and that no other one wins over. */
+    private Map<Condition, Meaning> best(Reply reply) {
+        Map<Condition, Meaning> held = tested(reply, Truth.TRUE);
+        if (held.entrySet().stream()
+                .anyMatch(entry -> entry.getKey().place().isPresent()
+                        && (entry.getValue() == Meaning.ABSENT || entry.getValue() == Meaning.REJECTED))) {
+            held.values().removeIf(Meaning.OK::equals);
+        }
+        int most = held.keySet().stream().mapToInt(Condition::specificity).max().orElse(0);
+        held.keySet().removeIf(condition -> condition.specificity() < most);
+        return held;
+    }
+
+    private Map<Condition, Meaning> undecided(Reply reply) {
+        Map<Condition, Meaning> undecided = tested(reply, Truth.UNDECIDED);
+        if (reply.isEmpty()) {
+            // With "ok: no /errors" for the whole client, "absent: 204" must still decide.
+            undecided.values().removeIf(Meaning.OK::equals);
+        }
+        return undecided;
+    }
+
+    private Map<Condition, Meaning> tested(Reply reply, Truth truth) {
+        Map<Condition, Meaning> tested = new LinkedHashMap<>(meanings);
+        tested.keySet().removeIf(condition -> condition.test(reply) != truth);
+        return tested;
     }
 }

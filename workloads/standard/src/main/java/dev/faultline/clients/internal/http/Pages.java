@@ -25,6 +25,8 @@ record Pages(Style style, Selector place, List<Condition> last) {
     private static final Pattern NEXT_LINK = Pattern.compile(
             "(?i)<([^>]*)>[^<]*?;\\s*rel\\s*=\\s*(?:\"(?:[^\"]*\\s)?next(?:\\s[^\"]*)?\"|next(?![\\w-]))");
 
+    private static final Pattern NUMBER = Pattern.compile("(?<=^|[=/:])\\d{1,18}(?=$|[&/#])");
+
     enum Style {
         SINGLE,
         LINK_HEADER,
@@ -62,45 +64,68 @@ record Pages(Style style, Selector place, List<Condition> last) {
     }
 
     /**
-     * The elements of all pages.
+     * The elements of all pages, with their duplicates.
+     *
+     * <p>If pages are addressed by position, an element that is inserted before the current position pushes one that
+     * was already read onto the next page. The read then misses the inserted element. So each added element that the
+     * read lacks can explain one repetition across pages, and any more show a duplicate.
      *
      * @param values the placeholders of the first request
      * @param first the reply to that request
+     * @param added the elements whose add has taken effect or still may
      */
-    List<Long> read(Endpoint endpoint, Map<String, Object> values, Reply first, Source source) throws Exception {
+    List<Long> read(Endpoint endpoint, Map<String, Object> values, Reply first, Set<Object> added, Source source)
+            throws Exception {
         Map<String, Object> position = new HashMap<>(values);
         Request request = endpoint.request(position);
         Set<Request> sent = new HashSet<>(Set.of(request));
-        List<Long> elements = new ArrayList<>();
+        List<Long> all = new ArrayList<>();
+        List<Long> unrepeated = new ArrayList<>();
         Set<Long> seen = new HashSet<>();
-        long offset = 0;
+        List<Long> previous = List.of();
+        boolean byPosition = true;
         for (Reply reply = first; ; reply = source.page(request)) {
             List<Long> page = endpoint.results().elements(reply);
-            // A concurrent add shifts elements to the next page, so a repetition across pages is not a duplicate.
-            List<Long> fresh =
-                    page.stream().filter(element -> !seen.contains(element)).toList();
-            elements.addAll(fresh);
+            all.addAll(page);
+            page.stream().filter(element -> !seen.contains(element)).forEach(unrepeated::add);
+            seen.addAll(page);
+            int repetitions = all.size() - unrepeated.size();
             if (isLast(reply, page)) {
-                return elements;
+                return byPosition && canShift(repetitions, added, seen) ? unrepeated : all;
             }
-            seen.addAll(fresh);
-            offset += page.size();
             if (style == Style.CURSOR || style == Style.OFFSET) {
-                position.put(OFFSET, offset);
+                position.put(OFFSET, (long) all.size());
                 position.put(CURSOR, style == Style.CURSOR ? pointer(reply) : "");
                 request = endpoint.request(position);
             } else {
                 request = request.to(resolve(request.target(), pointer(reply)));
             }
-            if (!sent.add(request) || (fresh.isEmpty() && !page.isEmpty())) {
-                throw new UnusableReply("the pages repeat: after " + elements.size() + " elements, the server"
+            byPosition &= style == Style.OFFSET || isPosition(pointer(reply), sent.size(), all.size());
+            boolean stuck = !page.isEmpty() && page.equals(previous) && !canShift(repetitions, added, seen);
+            if (!sent.add(request) || stuck) {
+                throw new UnusableReply("the pages repeat: after " + unrepeated.size() + " elements, the server"
                         + " returned or pointed to a page that was already read");
             }
+            previous = page;
         }
     }
 
+    private static boolean canShift(int repetitions, Set<Object> added, Set<Long> seen) {
+        return repetitions == 0
+                || added.stream().filter(element -> !seen.contains(element)).count() >= repetitions;
+    }
+
+    /** Whether a cursor or link has the number of the next page or element, counted from 0 or from 1. */
+    private static boolean isPosition(String pointer, long pages, long elements) {
+        return NUMBER.matcher(pointer)
+                .results()
+                .mapToLong(number -> Long.parseLong(number.group()))
+                .anyMatch(number ->
+                        number == pages || number == pages + 1 || number == elements || number == elements + 1);
+    }
+
     private boolean isLast(Reply reply, List<Long> page) throws UnusableReply {
-        if (!last.isEmpty() && last.stream().anyMatch(condition -> condition.holds(reply))) {
+        if (!last.isEmpty() && last.stream().anyMatch(condition -> condition.test(reply) == Condition.Truth.TRUE)) {
             return true;
         }
         if (style == Style.SINGLE && (!last.isEmpty() || !link(reply).isEmpty())) {

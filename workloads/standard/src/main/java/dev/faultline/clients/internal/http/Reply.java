@@ -28,6 +28,7 @@ final class Reply {
     private final String text;
     private final boolean delimited;
     private @Nullable JsonNode content;
+    private boolean json;
 
     /**
      * @param head the status and the headers
@@ -35,7 +36,7 @@ final class Reply {
      */
     Reply(HttpResponse head, String text, boolean delimited) {
         this.head = head;
-        this.text = text;
+        this.text = text.startsWith("\uFEFF") ? text.substring(1) : text;
         this.delimited = delimited;
     }
 
@@ -50,7 +51,9 @@ final class Reply {
     /** The body as JSON. A body that is not JSON becomes one string, without the white space around it. */
     JsonNode content() {
         if (content == null) {
-            content = parsed(text).orElseGet(() -> new TextNode(text.strip()));
+            Optional<JsonNode> parsed = parsed(text);
+            json = parsed.isPresent();
+            content = parsed.orElseGet(() -> new TextNode(text.strip()));
         }
         return content;
     }
@@ -59,15 +62,43 @@ final class Reply {
         return header("content-type").stream().anyMatch(type -> type.startsWith("text/plain"));
     }
 
-    /** Whether the body cannot have been cut short. A JSON object or array marks its own end. */
+    boolean hasBody() {
+        return !text.isBlank();
+    }
+
+    boolean isJson() {
+        content();
+        return json;
+    }
+
+    /** Whether the server said that there is no body. */
+    boolean isEmpty() {
+        return delimited && !hasBody();
+    }
+
+    /** Whether the body is compressed, although the request asked for no content coding. */
+    boolean isEncoded() {
+        return hasBody() && header("content-encoding").stream().anyMatch(coding -> !coding.matches("(?i)identity|"));
+    }
+
+    /**
+     * Whether the body cannot have been cut short. A body that ends with the connection can (RFC 9112, section 6.3),
+     * but every JSON value except a number marks its own end.
+     */
     boolean isComplete() {
-        return delimited || content().isContainerNode();
+        return delimited || (isJson() && !content().isNumber());
+    }
+
+    /** Whether the connection ended before the body or in the middle of JSON, as it does when a server is killed. */
+    boolean isCut() {
+        return !isComplete() && (!hasBody() || "{[\"".indexOf(text.strip().charAt(0)) >= 0);
     }
 
     /** The status and the beginning of the body, for error messages. */
     @Override
     public String toString() {
-        return ("HTTP " + status() + " " + excerpt(text)).strip();
+        String body = isEncoded() ? "with Content-Encoding " + excerpt(header("content-encoding")) : excerpt(text);
+        return ("HTTP " + status() + " " + body).strip();
     }
 
     /** Secrets are masked first, because a part of a secret would no longer be recognized. */

@@ -20,10 +20,17 @@ record Sender(Connection connection, Clock clock) {
      * The outcome of a request.
      *
      * @param reply the last reply, if there was one
-     * @param problem describes a transport error; empty if there is a reply
+     * @param problem describes a transport error or several attempts; otherwise empty
      */
     record Sent(Meaning meaning, @Nullable Reply reply, String problem, int attempts) {
         String error() {
+            if (problem.isEmpty()
+                    && reply != null
+                    && meaning != Meaning.FAILED
+                    && reply.status() / 100 == 2
+                    && reply.isCut()) {
+                return "no complete reply: the connection was closed after " + reply;
+            }
             return problem.isEmpty() ? String.valueOf(reply) : problem;
         }
     }
@@ -69,6 +76,6 @@ record Sender(Connection connection, Clock clock) {
         }
         String error =
                 first.error() + (attempts == 1 ? "" : "; the last of " + attempts + " attempts: " + last.error());
-        return new Sent(Meaning.UNKNOWN, null, error, attempts);
+        return new Sent(Meaning.UNKNOWN, last.meaning() == Meaning.UNKNOWN ? last.reply() : null, error, attempts);
     }
 }

@@ -59,6 +59,10 @@ record Signature(String section, String function, List<String> required, List<St
         return keys;
     }
 
+    boolean hasResult() {
+        return settings.contains("result");
+    }
+
     /** Whether a request that is executed twice can do harm. */
     boolean changesData() {
         return !List.of("read", "open", PROBE).contains(function);

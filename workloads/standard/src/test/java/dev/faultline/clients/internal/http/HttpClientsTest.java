@@ -25,8 +25,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -167,7 +170,7 @@ class HttpClientsTest {
         assertThat(readSet(cursor, first, reply(503, "")).outcome()).isEqualTo(INFO);
         assertThat(readSet(cursor, first, reply(503, "")).error()).startsWith("a page after the first failed");
         assertThat(readSet(cursor, reply(200, "{\"o\":[1]}")).error()).contains("last: no /next");
-        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1,2]"), reply(200, "[2,3]"), reply(200, "[]"))
+        assertThat(readSet("GET /o?skip={offset}", reply(200, "[1,2]"), reply(200, "[3]"), reply(200, "[]"))
                         .value())
                 .isEqualTo(List.of(1L, 2L, 3L));
         assertThat(readSet("GET /o?skip={offset}", reply(200, "[1]"), reply(200, "[1]"))
@@ -177,6 +180,129 @@ class HttpClientsTest {
         assertThat(readSet(link, reply(200, "[1]", "Link: </o?p=2>; rel=\"next\""), reply(200, "[2]"))
                         .value())
                 .isEqualTo(List.of(1L, 2L));
+    }
+
+    /** Reads the pages after an add of 9 that got the given reply. */
+    private Object readAfterAdd(String addReply, Object read, String... pages) throws Exception {
+        ClientProcess client = client("set", Map.of("add", "POST /o {value}", "read", read));
+        call(client, "add", 9L, addReply);
+        Completion completion = call(client, "read", null, pages);
+        client.close();
+        return completion.value();
+    }
+
+    @Test
+    void a_repetition_across_offsets_is_dropped_only_if_an_add_can_have_shifted_the_pages() throws Exception {
+        String read = "GET /o?skip={offset}";
+        String end = reply(200, "[]");
+        String[] shifted = {reply(200, "[2,1]"), reply(200, "[1]"), end};
+
+        assertThat(readAfterAdd(CLOSE, read, shifted)).isEqualTo(List.of(1L, 2L));
+        assertThat(readAfterAdd(reply(503, ""), read, shifted)).isEqualTo(List.of(1L, 1L, 2L));
+        assertThat(readAfterAdd(CLOSE, read, reply(200, "[9,1]"), reply(200, "[1]"), end))
+                .isEqualTo(List.of(1L, 1L, 9L));
+        assertThat(readAfterAdd(CLOSE, read, reply(200, "[3,2,1]"), reply(200, "[2,1]"), end))
+                .isEqualTo(List.of(1L, 1L, 2L, 2L, 3L));
+    }
+
+    @Test
+    void numbered_pages_can_shift_but_other_cursors_and_links_cannot() throws Exception {
+        Map<String, ?> cursor = Map.of("request", "GET /o?p={cursor}", "result", "/o", "cursor", "/next");
+        Map<String, ?> link = Map.of("request", "GET /o", "result", "/o", "next", "/next");
+        String first = "{\"o\":[7,6,5],\"next\":%s}";
+        String last = reply(200, "{\"o\":[5],\"next\":null}");
+
+        assertThat(readAfterAdd(CLOSE, cursor, reply(200, first.formatted("2")), last))
+                .isEqualTo(List.of(5L, 6L, 7L));
+        assertThat(readAfterAdd(CLOSE, link, reply(200, first.formatted("\"/o?offset=3\"")), last))
+                .isEqualTo(List.of(5L, 6L, 7L));
+        assertThat(readAfterAdd(CLOSE, cursor, reply(200, first.formatted("\"a2\"")), last))
+                .isEqualTo(List.of(5L, 5L, 6L, 7L));
+        assertThat(readAfterAdd(CLOSE, link, reply(200, first.formatted("\"/o?after=5\"")), last))
+                .isEqualTo(List.of(5L, 5L, 6L, 7L));
+    }
+
+    /** The outcome of one operation of a register, or "unread" if the reply keeps the run from being VALID. */
+    private String outcome(String function, Map<String, ?> conditions, String reply) throws Exception {
+        Map<String, Map<String, Object>> register = Map.of(
+                "read", new HashMap<>(Map.of("request", "GET /{key}", "result", "/v", "absent", 410)),
+                "write", new HashMap<>(Map.of("request", "PUT /{key} {value}")),
+                "cas", new HashMap<>(Map.of("request", "PUT /{key}/{old} {value}", "rejected", 409)));
+        Objects.requireNonNull(register.get(function)).putAll(conditions);
+        ClientProcess client = client("register", register);
+        Object argument = function.equals("cas") ? List.of(1L, 2L) : null;
+        Completion completion = call(client, function, Arrays.asList("k", argument), reply);
+        client.close();
+        return String.valueOf(completion.error()).startsWith(TakesOperations.UNREAD_REPLY)
+                ? "unread"
+                : completion.outcome().name().toLowerCase(Locale.ROOT);
+    }
+
+    @Test
+    void a_test_of_the_body_that_cannot_be_evaluated_gives_an_unknown_outcome() throws Exception {
+        Map<String, ?> field = Map.of("rejected", "/swapped=false");
+        String head = "HTTP/1.1 200 OK\r\n";
+
+        for (String cut : List.of(head, head + "\r\n", head + "\r\n{\"swapped\":fa")) {
+            assertThat(outcome("cas", field, cut + CLOSE)).as(cut).isEqualTo("info");
+        }
+        assertThat(outcome("cas", field, reply(200, "xyz", "Content-Encoding: gzip")))
+                .isEqualTo("unread");
+        assertThat(outcome("cas", field, reply(200, "<html>"))).isEqualTo("unread");
+        assertThat(outcome("cas", Map.of("rejected", "$=0"), head + "\r\n0" + CLOSE))
+                .isEqualTo("unread");
+        assertThat(outcome("cas", Map.of("rejected", 200, "ok", "/swapped=true"), head + CLOSE))
+                .isEqualTo("info");
+        assertThat(outcome("read", Map.of(), head + "\r\n{\"v\":1" + CLOSE)).isEqualTo("info");
+        assertThat(server.requests).allMatch(request -> request.contains("Accept-Encoding: identity"));
+    }
+
+    @Test
+    void a_body_that_decides_its_test_needs_no_length() throws Exception {
+        String head = "HTTP/1.1 200 OK\r\n\r\n";
+        Map<String, ?> field = Map.of("rejected", "/swapped=false");
+
+        assertThat(outcome("cas", field, head + "\uFEFF{\"swapped\":false}" + CLOSE))
+                .isEqualTo("fail");
+        assertThat(outcome("cas", field, reply(204, ""))).isEqualTo("ok");
+        assertThat(outcome("cas", Map.of("rejected", "$=false"), head + "false" + CLOSE))
+                .isEqualTo("fail");
+        assertThat(outcome("cas", Map.of("rejected", "$=false"), head + "true" + CLOSE))
+                .isEqualTo("ok");
+        assertThat(outcome("cas", Map.of("rejected", "$=no"), head + "yes" + CLOSE))
+                .isEqualTo("ok");
+        assertThat(outcome("cas", Map.of("rejected", "/error=old", "ok", "$=OK"), reply(200, "OK")))
+                .isEqualTo("ok");
+    }
+
+    @Test
+    void absent_and_rejected_win_over_ok_unless_they_are_only_its_fallback() throws Exception {
+        String swapped = reply(200, "{\"swapped\":true}");
+
+        assertThat(outcome("read", Map.of("ok", "no /errors", "absent", "/v=null"), reply(200, "{\"v\":null}")))
+                .isEqualTo("ok");
+        assertThat(outcome("read", Map.of("ok", "no /errors", "absent", 204), reply(204, "")))
+                .isEqualTo("ok");
+        assertThat(outcome("cas", Map.of("ok", "200 no /errors", "rejected", "no /row"), swapped))
+                .isEqualTo("fail");
+        assertThat(outcome("cas", Map.of("ok", "/swapped=true", "rejected", 200), swapped))
+                .isEqualTo("ok");
+    }
+
+    @Test
+    void an_answer_that_the_declaration_cannot_classify_is_marked_but_an_error_is_not() throws Exception {
+        String errors = reply(200, "{\"errors\":[]}");
+
+        assertThat(outcome("read", Map.of(), reply(404, ""))).isEqualTo("unread");
+        assertThat(outcome("read", Map.of("ok", "no /errors"), errors)).isEqualTo("unread");
+        assertThat(outcome("cas", Map.of("ok", "no /a", "failed", "no /b"), errors))
+                .isEqualTo("unread");
+        assertThat(outcome("read", Map.of("ok", "no /errors", "failed", 200), errors))
+                .isEqualTo("fail");
+        assertThat(outcome("cas", Map.of("ok", "no /errors"), errors)).isEqualTo("info");
+        for (int status : List.of(307, 429, 500)) {
+            assertThat(outcome("read", Map.of(), reply(status, ""))).isEqualTo("info");
+        }
     }
 
     @Test
