@@ -73,6 +73,7 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
                 .append("  ")
                 .append(verdict.sentence());
         verdict.story().forEach(sentence -> text.append("\n  ").append(sentence));
+        verdict.advice().ifPresent(advice -> text.append("\n  ").append(advice));
         return text.append("\nseed:   ")
                 .append(seed())
                 .append("\nagain:  ")

@@ -90,6 +90,7 @@ public final class Telling {
                 "checked", String.format(Locale.ROOT, "%,d operations, %,d ok", operations, ok), verdict.checkMillis());
         console.line(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
         verdict.story().forEach(sentence -> console.line("  " + sentence));
+        verdict.advice().ifPresent(advice -> console.line("  " + advice));
         console.line("report: " + folder.report());
     }
 

@@ -3,6 +3,7 @@ package dev.faultline.harness.store;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param violations earliest first; empty unless invalid
  * @param operations per function: ok, fail, info
  * @param checkMillis how long the checking took on this machine: the only field in which verdicts of one history differ
+ * @param causes why the verdict is not valid; empty for a valid run, and in files of release 0.3 and older
+ * @param notChecked what a valid verdict does not cover, as short phrases
  */
 public record VerdictRecord(
         String verdict,
@@ -23,7 +26,50 @@ public record VerdictRecord(
         List<Found> findings,
         List<Violation> violations,
         Map<String, Counts> operations,
-        long checkMillis) {
+        long checkMillis,
+        List<Reason> causes,
+        List<String> notChecked) {
+
+    @JsonCreator
+    public VerdictRecord {
+        causes = causes == null ? List.of() : List.copyOf(causes);
+        notChecked = notChecked == null ? List.of() : List.copyOf(notChecked);
+    }
+
+    /** A verdict that states neither its causes nor its limits. */
+    public VerdictRecord(
+            String verdict,
+            String sentence,
+            List<String> story,
+            List<Found> findings,
+            List<Violation> violations,
+            Map<String, Counts> operations,
+            long checkMillis) {
+        this(verdict, sentence, story, findings, violations, operations, checkMillis, List.of(), List.of());
+    }
+
+    /**
+     * The line that follows the explanation: what a valid verdict does not cover, or what to do about an unknown one.
+     * Empty if there is nothing to say.
+     */
+    public Optional<String> advice() {
+        if (!notChecked.isEmpty()) {
+            return Optional.of("not checked: " + String.join("; ", notChecked));
+        }
+        return causes.stream()
+                .filter(cause -> verdict.equals("unknown"))
+                .findFirst()
+                .map(cause -> "what to do (" + cause.code() + "): " + cause.remedy());
+    }
+
+    /**
+     * One cause of a verdict that is not valid.
+     *
+     * @param code names the kind of cause, such as {@code not-recovered}, and stays the same in later releases
+     * @param sentence what happened in this run
+     * @param remedy what the user can do about it
+     */
+    public record Reason(String code, String sentence, String remedy) {}
 
     /** One checker's part. */
     public record Found(String checker, String verdict, String sentence, Map<String, Object> details) {}

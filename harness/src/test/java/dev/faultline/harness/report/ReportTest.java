@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
@@ -160,34 +159,25 @@ class ReportTest {
         return SyntheticRun.with(SyntheticRun.valid(), verdict);
     }
 
-    private static Arguments cause(String checker, String cause, String remedy) {
-        Map<String, Object> details = checker.equals("proof") ? Map.of("causes", List.of(cause)) : Map.of();
-        return Arguments.of(unjudged(checker, cause, details), remedy);
-    }
-
-    static List<Arguments> everyCause() {
-        return List.of(
-                cause("stats", "no cas operation was ever invoked", "a higher --rate"),
-                cause("stats", "0 of 0 cas operations succeeded", "a higher --rate"),
-                cause("stats", "0 of 12 cas operations succeeded", "--op-timeout"),
-                cause("proof", "no fault was injected, although these were requested: kill", "--time-limit"),
-                cause("proof", "no operation succeeded during F1 (cut n3 | n1 n2), though n1 n2 ran", "--op-timeout"),
-                cause("proof", "the run ended before the cluster's recovery was checked", "end by itself"),
-                cause("proof", "no log was collected from n2", "faultline.log"),
-                cause("objectives", "objective election<1s cannot be evaluated: nobody told", "--objective"),
-                cause("set", "no read was answered after the last add had been acknowledged", "a longer run"),
-                Arguments.of(
-                        unjudged("linearizable", "key 3: it needs more memory", Map.of("cause", "bytes")),
-                        "--memory and --time-limit"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("everyCause")
-    void what_helps_against_unknown_fits_its_cause_and_judging_the_same_run_again_is_no_advice(
-            RunData run, String remedy) throws Exception {
-        ParsedPage page = ParsedPage.of(Page.render(run));
-        assertThat(page.text("advice")).contains("What to do").contains(remedy);
+    @Test
+    void the_advice_is_the_stored_remedy_whatever_the_wording_of_the_cause() throws Exception {
+        String sentence = "no saga with several steps succeeded";
+        List<VerdictRecord.Reason> causes = List.of(
+                new VerdictRecord.Reason("nothing-tested", sentence, "Use more clients."),
+                new VerdictRecord.Reason("no-log", "no log was collected from n2", "See faultline.log."));
+        VerdictRecord verdict =
+                new VerdictRecord("unknown", sentence, List.of(), List.of(), List.of(), Map.of(), 1, causes, List.of());
+        ParsedPage page = ParsedPage.of(Page.render(SyntheticRun.with(SyntheticRun.valid(), verdict)));
+        assertThat(page.text("advice")).isEqualTo("What to do: Use more clients.");
+        assertThat(page.text("why")).contains("2 causes", "log was collected from n2", "See faultline.log.");
         assertThat(page.text()).doesNotContain("./faultline analyze");
+    }
+
+    @Test
+    void a_verdict_without_codes_still_opens_and_advises_to_check_the_run_again() throws Exception {
+        ParsedPage page = ParsedPage.of(Page.render(unjudged("set", "no read was answered", Map.of())));
+        assertThat(page.text("why")).contains("read was answered");
+        assertThat(page.text("advice")).contains("./faultline analyze");
     }
 
     @Test

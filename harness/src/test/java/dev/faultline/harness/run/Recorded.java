@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * off from 1000 to 2000, proved from 1100 to 1900; by 2500 the cluster has recovered.
  */
 public final class Recorded {
-    static final List<String> NODES = List.of("n1", "n2", "n3");
+    public static final List<String> NODES = List.of("n1", "n2", "n3");
     public static final Proof PROOF = new Proof(
             true,
             nanos(1100),
@@ -26,7 +26,7 @@ public final class Recorded {
             "numbered datagrams",
             "0 of 80 probe datagrams crossed the partition",
             Map.of());
-    static final Recovery RECOVERY = new Recovery(nanos(2000), nanos(2500), "every node answers", "seen");
+    public static final Recovery RECOVERY = new Recovery(nanos(2000), nanos(2500), "every node answers", "seen");
 
     private final List<Event> events = new ArrayList<>();
 
@@ -58,7 +58,7 @@ public final class Recorded {
         return unknown(process, from, to, function, value, "no answer");
     }
 
-    Recorded unknown(long process, long from, long to, String function, @Nullable Object value, String error) {
+    public Recorded unknown(long process, long from, long to, String function, @Nullable Object value, String error) {
         add(Event.invoke(process, function, value), process, from);
         return add(Event.info(process, function, value).withError(error), process, to);
     }
@@ -123,11 +123,11 @@ public final class Recorded {
         return new FaultsRecord(List.of(windows), RECOVERY, List.of());
     }
 
-    static TestRecord test(String... faults) {
+    public static TestRecord test(String... faults) {
         return lasting(3, faults);
     }
 
-    static TestRecord lasting(double seconds, String... faults) {
+    public static TestRecord lasting(double seconds, String... faults) {
         return new TestRecord(
                 42,
                 "0.1.0",

@@ -51,7 +51,7 @@ final class FirstScreen {
 
     private void finding(Html html) {
         html.leaf("h2", "What the checks found");
-        html.leaf("p", Shown.cut(Prose.sentence(run.verdict().sentence()), 400), "class", "why strong");
+        html.leaf("p", Shown.cut(Prose.sentence(run.verdict().sentence()), 800), "class", "why strong");
         if (!run.verdict().story().isEmpty() && !ViolationBlock.showsExplanation(run)) {
             String story = run.verdict().story().stream().map(Prose::sentence).collect(Collectors.joining(" "));
             html.leaf("p", Shown.cut(story, 1200), "class", "why");
@@ -59,6 +59,11 @@ final class FirstScreen {
         if (sign == VerdictSign.UNKNOWN) {
             html.open("p", "class", "why", "id", "advice").leaf("b", "What to do: ");
             html.text(Missing.of(run).get(0).remedy()).close();
+        }
+        if (!run.verdict().notChecked().isEmpty()) {
+            html.open("p", "class", "why", "id", "not-checked").leaf("b", "Not checked: ");
+            html.text(Shown.cut(String.join("; ", run.verdict().notChecked()), 1200) + ".")
+                    .close();
         }
         for (String gap : run.gaps()) {
             html.leaf("p", Shown.cut(gap, 400), "class", "gap");

@@ -3,7 +3,9 @@ package dev.faultline.harness.report.page;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.store.VerdictRecord.Reason;
 import java.util.List;
 
 /** In place of a violation, of a run that cannot be judged: every cause, and what would make it judgeable. */
@@ -17,7 +19,7 @@ final class MissingBlock {
     }
 
     void draw(Html html) {
-        List<Missing.Cause> causes = Missing.of(run);
+        List<Reason> causes = Missing.of(run);
         html.open("section", "id", "why").leaf("h2", "Why the result is unknown");
         html.leaf(
                 "p",
@@ -26,9 +28,9 @@ final class MissingBlock {
                         + (causes.size() > MOST ? "; the first " + MOST + " are listed" : "")
                         + ".");
         html.open("ul", "class", "causes");
-        for (Missing.Cause cause : causes.subList(0, Math.min(MOST, causes.size()))) {
+        for (Reason cause : causes.subList(0, Math.min(MOST, causes.size()))) {
             html.open("li")
-                    .leaf("b", Shown.cut(cause.what(), 300))
+                    .leaf("b", Shown.cut(Prose.sentence(cause.sentence()), 300))
                     .leaf("span", cause.remedy(), "class", "q")
                     .close();
         }

@@ -37,7 +37,7 @@ final class ReproduceBlock {
         if (run.files().stream().anyMatch(f -> f.name().equals("replay.sh"))) {
             command(html, "Run the stored script", Command.quoted(run.path() + "/replay.sh"));
         }
-        if (run.valid() || run.invalid() || Missing.of(run).stream().anyMatch(Missing.Cause::judgeAgain)) {
+        if (run.valid() || run.invalid() || run.verdict().causes().isEmpty()) {
             command(html, "Check the stored history again", Command.analyze(run.path()));
         }
         html.close().close();

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.judge;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
@@ -47,7 +48,11 @@ public final class NamedVerdict {
                                 each.cited()))
                         .toList(),
                 verdict.operations(),
-                verdict.checkMillis());
+                verdict.checkMillis(),
+                verdict.causes().stream()
+                        .map(cause -> new Reason(cause.code(), named.apply(cause.sentence()), cause.remedy()))
+                        .toList(),
+                verdict.notChecked().stream().map(named).toList());
     }
 
     /** A verdict joins the sentences of several checkers, of which only the quoting ones must stay as they are. */

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.judge;
 import java.util.stream.IntStream;
 
 /** Values from outside, made fit for one line of a terminal. */
-final class Text {
+public final class Text {
     private static final int LONGEST = 80;
 
     private Text() {}
@@ -19,7 +19,7 @@ final class Text {
     }
 
     /** A whole sentence without control characters. */
-    static String line(String sentence) {
+    public static String line(String sentence) {
         return clean(sentence.codePoints());
     }
 

@@ -164,7 +164,8 @@ public final class VerdictRecords {
                 Locale.ROOT, "%,d %s", count, count == 1 ? name.replaceFirst("^(\\w+[^s\\W])s\\b", "$1") : name);
     }
 
-    private static String reason(Verdict verdict) {
+    /** The sentence of a verdict that is not valid. */
+    public static String reason(Verdict verdict) {
         if (verdict instanceof Invalid invalid) {
             return invalid.witness() instanceof LinearizabilityWitness witness
                     ? Story.sentence(witness)

@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.ci;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.ci.internal.TestCase;
@@ -9,6 +10,7 @@ import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.figure.Unit;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
 import dev.faultline.sweep.Outcome;
 import java.nio.file.Path;
@@ -66,6 +68,12 @@ public final class RunResult {
                 .put("report", report().orElse(null))
                 .put("command", command);
         story().forEach(json.putArray("details")::add);
+        ArrayNode codes = json.putArray("codes");
+        ArrayNode notChecked = json.putArray("notChecked");
+        stored.map(StoredRun::verdict).ifPresent(verdict -> {
+            verdict.causes().stream().map(VerdictRecord.Reason::code).distinct().forEach(codes::add);
+            verdict.notChecked().forEach(notChecked::add);
+        });
         for (Figure figure : SHOWN) {
             Optional<Double> value = stored.flatMap(run -> run.exact(figure));
             if (figure.unit() == Unit.PERCENT) {
@@ -84,6 +92,7 @@ public final class RunResult {
         stored.ifPresent(run -> {
             FaultsLeftOut.warning(run.folder(), run.verdict()).ifPresent(story::add);
             story.addAll(run.verdict().story());
+            run.verdict().advice().ifPresent(story::add);
         });
         return story;
     }

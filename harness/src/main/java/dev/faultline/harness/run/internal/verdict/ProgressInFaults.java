@@ -1,4 +1,4 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.cluster.Topology;
@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * This class has the demands of single faults; {@link SegmentDemands} adds those of overlapping ones.
  */
 final class ProgressInFaults implements ProgressRule {
-    static final String NO_SUCCESS = "no operation succeeded during ";
-
     /**
      * A time range in which an operation must succeed on one of these nodes.
      *
@@ -97,7 +95,9 @@ final class ProgressInFaults implements ProgressRule {
                 missed.add(demand);
             }
         }
-        return missed.stream().map(demand -> NO_SUCCESS + demand.during).toList();
+        return missed.stream()
+                .map(demand -> "no operation succeeded during " + demand.during)
+                .toList();
     }
 
     private String told(Window window) {

@@ -1,14 +1,16 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.store.FaultsRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The successful operations of a history, sorted so that thousands of time ranges can be looked up quickly. */
-final class Successes {
+public final class Successes {
     private final List<Operation> byCompletion;
 
     Successes(History history) {
@@ -16,6 +18,22 @@ final class Successes {
                 .filter(Operation::isOk)
                 .sorted(Comparator.comparingLong(Operation::completedAt))
                 .toList();
+    }
+
+    /** The history without the operations of these functions. */
+    public static History without(Set<String> functions, History history) {
+        return functions.isEmpty()
+                ? history
+                : History.of(history.events().stream()
+                        .filter(event -> !functions.contains(event.function()))
+                        .toList());
+    }
+
+    /** How many operations began and succeeded during a fault, on a node of the majority that it left. */
+    public static long during(History history, FaultsRecord.Window fault) {
+        return new Successes(history)
+                .within(ProgressInFaults.start(fault), ProgressInFaults.end(fault), fault.majority())
+                .count();
     }
 
     /** The operations that completed in this range, both ends included. */

@@ -1,4 +1,4 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import static dev.faultline.harness.run.Recorded.PROOF;
 import static dev.faultline.harness.run.Recorded.RECOVERY;
@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
@@ -25,7 +26,7 @@ class VacuityTest {
     private static final List<String> MAJORITY = List.of("n1", "n2");
 
     private static List<String> causes(Recorded recorded, FaultsRecord faults) {
-        return Vacuity.causes(test("partition"), recorded.history(), faults, true);
+        return RecordedRun.causes(test("partition"), recorded.history(), faults, true);
     }
 
     private static List<String> causes(Window window) {
@@ -35,9 +36,9 @@ class VacuityTest {
     @Test
     void whereClientsChangeTheMembersNoMajorityIsKnownToServe() {
         Window served = proved();
-        assertThat(Vacuity.causes(test("partition"), new Recorded().history(), faults(served), true))
+        assertThat(RecordedRun.causes(test("partition"), new Recorded().history(), faults(served), true))
                 .anyMatch(cause -> cause.startsWith("no operation succeeded during"));
-        assertThat(Vacuity.causes(test("partition"), new Recorded().history(), faults(served), false))
+        assertThat(RecordedRun.causes(test("partition"), new Recorded().history(), faults(served), false))
                 .noneMatch(cause -> cause.startsWith("no operation succeeded during"));
     }
 
@@ -51,16 +52,18 @@ class VacuityTest {
         History all = healthy().history();
         Set<String> local =
                 Set.copyOf(all.operations().stream().map(Operation::function).toList());
-        assertThat(Vacuity.causes(test("partition"), Vacuity.without(local, all), faults(proved()), true))
+        assertThat(RecordedRun.causes(test("partition"), Successes.without(local, all), faults(proved()), true))
                 .anyMatch(cause -> cause.startsWith("no operation succeeded during"));
-        assertThat(Vacuity.causes(test("partition"), Vacuity.without(Set.of("poll"), all), faults(proved()), true))
+        assertThat(RecordedRun.causes(
+                        test("partition"), Successes.without(Set.of("poll"), all), faults(proved()), true))
                 .isEmpty();
     }
 
     @Test
     void a_run_without_faults_proves_something_when_none_were_asked_for() {
-        assertThat(Vacuity.causes(test(), healthy().history(), faults(), true)).isEmpty();
-        assertThat(Vacuity.causes(test("kill", "pause"), healthy().history(), faults(), true))
+        assertThat(RecordedRun.causes(test(), healthy().history(), faults(), true))
+                .isEmpty();
+        assertThat(RecordedRun.causes(test("kill", "pause"), healthy().history(), faults(), true))
                 .containsExactly("no fault was injected, although these were requested: kill, pause");
     }
 
@@ -220,8 +223,8 @@ class VacuityTest {
 
     @Test
     void of_hundreds_of_causes_a_sentence_tells_the_first_and_counts_the_rest() {
-        assertThat(Vacuity.told(List.of("a", "b"))).isEqualTo("a; b");
-        assertThat(Vacuity.told(List.of("a", "b", "c", "d", "e", "f", "g"))).isEqualTo("a; b; c; d; e; and 2 more");
+        assertThat(Results.joined(List.of("a", "b"))).isEqualTo("a; b");
+        assertThat(Results.joined(List.of("a", "b", "c", "d", "e", "f", "g"))).isEqualTo("a; b; c; d; e; and 2 more");
     }
 
     @Test
@@ -253,10 +256,10 @@ class VacuityTest {
                 .failed(0, 100, 110, "write", List.of("a", 1L))
                 .unknown(0, 200, 210, "read", null)
                 .unknown(1, 300, 310, "read", null);
-        assertThat(Vacuity.causes(test(), silent.history(), faults(), true))
+        assertThat(RecordedRun.causes(test(), silent.history(), faults(), true))
                 .containsExactly("2 of 3 operations ended with: no answer");
         silent.write(2, 400, 410, "a", 1);
-        assertThat(Vacuity.causes(test(), silent.history(), faults(), true)).isEmpty();
+        assertThat(RecordedRun.causes(test(), silent.history(), faults(), true)).isEmpty();
     }
 
     @Test

@@ -1,7 +1,7 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.run.ProgressInFaults.Demand;
+import dev.faultline.harness.run.internal.verdict.ProgressInFaults.Demand;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;

@@ -1,9 +1,9 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import static dev.faultline.harness.run.Recorded.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
@@ -61,7 +61,7 @@ class SafetyOnlyTest {
     }
 
     private List<String> causes(Recorded recorded, FaultsRecord faults) {
-        return Vacuity.causes(safetyOnly, recorded.history(), faults, true);
+        return RecordedRun.causes(safetyOnly, recorded.history(), faults, true);
     }
 
     @Test
@@ -69,9 +69,9 @@ class SafetyOnlyTest {
         FaultsRecord faults = Recorded.faults(kill(1, 100, 1200), kill(2, 1400, 2600));
         Recorded between = new Recorded().write(0, 1100, 1300, "a", 1);
         assertThat(causes(between, faults)).isEmpty();
-        List<String> without = Vacuity.causes(Recorded.test("kill"), between.history(), faults, true);
-        assertThat(without).hasSize(2);
-        assertThat(Vacuity.advice(without, Topology.NONE)).contains("--safety-only");
+        assertThat(new RecordedRun(Recorded.test("kill"), between.history(), faults).doubts())
+                .hasSize(2)
+                .allMatch(doubt -> doubt.cause().remedy().contains("--safety-only"));
     }
 
     @Test

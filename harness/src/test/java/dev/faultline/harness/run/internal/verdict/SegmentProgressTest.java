@@ -1,8 +1,9 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import static dev.faultline.harness.run.Recorded.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Segment;

@@ -1,4 +1,4 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import static dev.faultline.harness.run.Recorded.faults;
 import static dev.faultline.harness.run.Recorded.healthy;
@@ -6,6 +6,7 @@ import static dev.faultline.harness.run.Recorded.nanos;
 import static dev.faultline.harness.run.Recorded.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.List;
@@ -40,7 +41,7 @@ class FaultsWithoutLoadTest {
     }
 
     private static List<String> causes(Recorded recorded, Window... windows) {
-        return Vacuity.withoutLoad(test("kill"), recorded.history(), faults(windows));
+        return FaultRules.withoutLoad(test("kill"), recorded.history(), faults(windows));
     }
 
     @Test

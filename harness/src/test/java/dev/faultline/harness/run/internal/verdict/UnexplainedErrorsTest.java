@@ -1,9 +1,10 @@
-package dev.faultline.harness.run;
+package dev.faultline.harness.run.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.io.IOException;

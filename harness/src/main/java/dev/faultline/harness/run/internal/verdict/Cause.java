@@ -1,0 +1,92 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.verdict.Unknown;
+import java.util.Locale;
+
+/**
+ * Why a run is not VALID, with what the user can do about it. The {@linkplain #code codes} are stored in {@code
+ * verdict.json}, so a constant must never be renamed.
+ */
+enum Cause {
+    VIOLATION("Read the counterexample, and check that the system claims this guarantee. Then shrink the run."),
+    FATAL_LOG("Read the node's log around this line."),
+    CORRUPT_VALUE("Look in the node's log for damaged data. If you wrote the client, check how it decodes values."),
+    REPLICAS_DIFFER("Read the logs of the replica that differs. If the system may answer from a replica that is behind,"
+            + " pass --option final-reads=any."),
+    STAYED_OVERLOADED("Limit retries with a budget, and drop work whose caller has given up."),
+    BAD_BACKUP("Check the backup and restore commands, and read the logs in restore/."),
+    OBJECTIVE_MISSED("Find the fault that caused it in the report's timeline, or change the --objective."),
+
+    UNREADABLE_HISTORY("The checker does not understand an operation or its result. Correct what the client returns."),
+    NOTHING_TESTED("The run lacks the operations that could show a violation. Check that the system stores what it"
+            + " acknowledges, or use more clients, a higher --rate or a longer --time-limit."),
+    NO_FINAL_READ("If the final reads timed out, use a longer --op-timeout. Otherwise look in the logs for the cause of"
+            + " their errors. If a node may stay unavailable, pass --option final-reads=any."),
+    MAY_BE_STALE("Say what the system guarantees for reads with --option final-reads. If its replicas need longer to"
+            + " catch up, raise --recovery-time."),
+    UNKNOWN_OUTCOMES("Too many operations have an unknown outcome. Use a longer --op-timeout, fewer clients or a"
+            + " shorter run."),
+    CHECKER_LIMIT("Use fewer clients and a longer --op-timeout, which make the history easier to check. Or give the"
+            + " checker more room: run the check command on history.edn with --memory and --time-limit."),
+    UNDECIDED("The workload's checker could not decide, for the reason given. Try a longer run or another seed."),
+    NEVER_SENT("Use a longer --time-limit or a higher --rate, so that clients send every kind of operation."),
+    NEVER_SUCCEEDED("Every kind of operation must succeed at least once. Read its errors in the report. If clients gave"
+            + " up too early, use a longer --op-timeout. If the system has no compare-and-set, pass --option cas=no."),
+    FAULT_WITHOUT_LOAD(
+            "Clients must send requests during every fault. Raise --rate or --time-limit, or inject the fault"
+                    + " earlier."),
+    FAULT_MISSING("Use a longer --time-limit or a shorter --fault-interval, or request fewer faults."),
+    FAULT_NOT_PROVED("See the report's fault table for why the fault did not take effect, or remove it from --faults. A"
+            + " very short fault may need a longer --fault-hold. The doctor command lists the faults that this machine"
+            + " supports."),
+    FAULT_NOT_HEALED("See faultline.log for why the fault could not be healed."),
+    NO_PROGRESS("The system should have kept serving; the logs and errors show why it did not. If a failover needs"
+            + " longer, use a longer --fault-hold or --op-timeout. If the faults are meant to be this short, use"
+            + " --safety-only. If the system needs the nodes that were hit, say so with quorum and calls."),
+    NO_PROGRESS_BETWEEN_FAULTS(
+            "The system needs time to serve between faults. Use a longer --fault-interval, or look in"
+                    + " the logs for the reason why it stayed down."),
+    INCIDENT("The run did not go as planned. If a process exited, read its log, since this may be a real crash. If a"
+            + " trigger never fired, compare its pattern with the logs, or raise --time-limit."),
+    INTERRUPTED("This run was interrupted. Run it again and let it end by itself."),
+    NOT_RECOVERED("Use a longer --recovery-time, or look in the logs for the reason why the system did not recover."),
+    UNREAD_REPLIES("Correct the client's declaration so that it covers this reply, and run the test again."),
+    OUTAGE_AFTER_FAULTS("The system did not serve although no fault was active. Look in the logs for the cause of the"
+            + " errors. If it needs longer to recover, raise --recovery-time."),
+    NO_LOG("Faultline needs the logs of every node. See faultline.log for why they were missing or empty."),
+    LIVE_CHECK_UNCONFIRMED(
+            "Run the test again with --stop-on-violation=no, and please report this as a bug in" + " Faultline."),
+    OVERLOAD_UNDECIDED("Begin at a rate that the system can serve, and run longer at that rate after the last burst or"
+            + " fault."),
+    BACKUP_UNDECIDED("Check the backup commands, and the logs in restore/. Take the backup in the middle of the load."),
+    OBJECTIVE_UNDECIDED("Choose faults, a rate and a time limit that let Faultline measure this objective, or remove"
+            + " the --objective.");
+
+    private final String remedy;
+
+    Cause(String remedy) {
+        this.remedy = remedy;
+    }
+
+    /** The cause that a checker's UNKNOWN stands for. */
+    static Cause of(Unknown.Kind kind) {
+        return switch (kind) {
+            case UNREADABLE -> UNREADABLE_HISTORY;
+            case NOTHING_TESTED -> NOTHING_TESTED;
+            case NO_FINAL_READ -> NO_FINAL_READ;
+            case MAY_BE_STALE -> MAY_BE_STALE;
+            case UNKNOWN_OUTCOMES -> UNKNOWN_OUTCOMES;
+            case LIMIT -> CHECKER_LIMIT;
+            case OTHER -> UNDECIDED;
+        };
+    }
+
+    /** Such as {@code not-recovered}. */
+    String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String remedy() {
+        return remedy;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.run.judge.VerdictRecords;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.TestRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The rules on whether the faults happened as planned. */
+final class FaultRules {
+    private FaultRules() {}
+
+    static List<Result> metLoad(StoredRun run) {
+        return run.isScripted()
+                ? List.of()
+                : Result.doubts(
+                        Cause.FAULT_WITHOUT_LOAD,
+                        withoutLoad(run.test(), run.history(), run.earlier().inWindow(run.faults())).stream());
+    }
+
+    /**
+     * The faults that met no load, as causes with their remedies: those that began after it, and those that outlasted an operation's
+     * timeout without any operation in them. A briefer one may fall between two operations, and those after it show what it did.
+     *
+     * @param faults those of which the history has every operation
+     */
+    static List<String> withoutLoad(TestRecord test, History history, FaultsRecord faults) {
+        if (history.operations().isEmpty()) {
+            return List.of(); // that is a cause of its own
+        }
+        LoadSpan load = new LoadSpan(test, history, faults);
+        List<String> causes = new ArrayList<>();
+        List<Window> late = new ArrayList<>();
+        for (Window window : faults.faults()) {
+            if (window.began() >= load.end()) {
+                late.add(window);
+            } else if (!ProgressInFaults.isBrief(window, test) && !load.meets(window)) {
+                causes.add(window.name() + " (" + window.summary()
+                        + ") met no load: no client sent a request or waited for"
+                        + " an answer while it lasted; raise --rate or lengthen the fault");
+            }
+        }
+        if (!late.isEmpty()) {
+            causes.add(0, afterLoad(late, load.end(), test));
+        }
+        return causes;
+    }
+
+    private static String afterLoad(List<Window> late, long loadEnd, TestRecord test) {
+        Window first = late.get(0);
+        return String.format(
+                Locale.ROOT,
+                "%s (%s) met no load: it began at %.1f s, after the load had ended at %.1f s%s; %s or inject it"
+                        + " earlier",
+                first.name(),
+                first.summary(),
+                first.began() / 1e9,
+                loadEnd / 1e9,
+                late.size() == 1 ? "" : ", and so did " + (late.size() - 1) + " more",
+                loadEnd < (long) (test.timeLimitSeconds() * 1e9)
+                        ? "give the workload more operations"
+                        : "raise --time-limit");
+    }
+
+    /** This rule also starts the finding to which {@link Results} adds the doubts of all rules. */
+    static List<Result> tookEffect(StoredRun run) {
+        FaultsRecord faults = run.faults();
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put(
+                "faults proved",
+                faults.faults().stream().filter(FaultRules::isProved).count());
+        if (run.test().safetyOnly()) {
+            details.put(VerdictRecords.SAFETY_ONLY, true);
+        }
+        List<Result> results = new ArrayList<>();
+        results.add(new Result.Check(new Finding(Results.PROOF, Verdict.valid(), details), Cause.FAULT_NOT_PROVED));
+        for (Window window : faults.faults()) {
+            String fault = window.name() + " (" + window.summary() + ")";
+            if (!isProved(window) && !faults.excuses(window)) {
+                String why = window.proof() != null ? window.proof().summary() : window.whyUnfinished();
+                results.add(new Result.Doubt(Cause.FAULT_NOT_PROVED, fault + " has no proof: " + why));
+            } else if (window.healEnd() == null) {
+                results.add(
+                        new Result.Doubt(Cause.FAULT_NOT_HEALED, fault + " was not healed: " + window.whyUnfinished()));
+            }
+        }
+        return results;
+    }
+
+    static boolean isProved(Window window) {
+        return window.proof() != null && window.proof().proved();
+    }
+
+    static List<Result> nothingElseHappened(StoredRun run) {
+        return Result.doubts(Cause.INCIDENT, run.faults().incidents().stream());
+    }
+}

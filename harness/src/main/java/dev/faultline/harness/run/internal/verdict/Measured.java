@@ -1,0 +1,177 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.TellsLosses;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.harness.client.SpreadsWork;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.measure.Conditions;
+import dev.faultline.harness.measure.Elections;
+import dev.faultline.harness.measure.Leaders;
+import dev.faultline.harness.measure.Measurement;
+import dev.faultline.harness.measure.breakdown.AskedLevels;
+import dev.faultline.harness.measure.breakdown.LevelComparison;
+import dev.faultline.harness.measure.breakdown.Partitions;
+import dev.faultline.harness.measure.breakdown.Takeovers;
+import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
+import dev.faultline.harness.objective.Objective;
+import dev.faultline.harness.objective.Objectives;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.internal.backup.BackupRecord;
+import dev.faultline.harness.run.internal.backup.BackupVerdict;
+import dev.faultline.harness.run.internal.balancing.Balancing;
+import dev.faultline.harness.run.internal.monitoring.AlertAnalysis;
+import dev.faultline.harness.run.internal.routing.PinnedClients;
+import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.judge.RunConditions;
+import dev.faultline.harness.run.judge.SideModels;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.NodeEvent;
+import dev.faultline.harness.store.NodeSample;
+import dev.faultline.harness.store.RateFigures;
+import dev.faultline.harness.store.RoleChange;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.Burst;
+import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ShardSample;
+import dev.faultline.harness.system.Sharded;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of a stored run, with the results of its backup drill and its objectives. It also writes the alerts' file. */
+final class Measured {
+    private final StoredRun run;
+    private final TestRecord test;
+    private final RunFolder folder;
+    private final Workload<?> workload;
+    private final Options options;
+    private final Optional<BackupVerdict> backup;
+    private final MetricsRecord metrics;
+    private final Objectives objectives;
+
+    Measured(StoredRun run) {
+        this.run = run;
+        test = run.test();
+        folder = run.folder();
+        workload = run.workload();
+        options = run.options();
+        MetricsRecord ofLoad = measure(run.earlier().inWindow(run.history()));
+        AlertAnalysis.write(folder, test.topology(), run.faults(), () -> load(ofLoad.rate()));
+        backup = BackupRecord.read(folder)
+                .map(drill -> BackupVerdict.of(
+                        drill,
+                        workload,
+                        options,
+                        run.history(),
+                        run.ofWorkload().verdict()));
+        metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null));
+        Objectives byFigures = Objectives.judge(
+                test.objectives().stream().map(Objective::parse).toList(), metrics, run.faults(), folder);
+        objectives = run.replicas().map(replicas -> replicas.against(byFigures)).orElse(byFigures);
+    }
+
+    MetricsRecord metrics() {
+        return metrics;
+    }
+
+    Optional<BackupVerdict> backup() {
+        return backup;
+    }
+
+    Objectives objectives() {
+        return objectives;
+    }
+
+    private AlertAnalysis.Load load(@Nullable RateFigures rate) {
+        Offer offer = RunConditions.offer(test, folder);
+        long start = run.history().operations().stream()
+                .mapToLong(Operation::invokedAt)
+                .min()
+                .orElse(0);
+        List<Burst> bursts = offer == null || rate == null
+                ? List.of()
+                : offer.bursts(start).stream()
+                        .map(burst -> burst.untilWorkedOff(rate.overloads()))
+                        .toList();
+        return new AlertAnalysis.Load(new LoadSpan(test, run.history(), run.faults()).end(), bursts);
+    }
+
+    private MetricsRecord measure(History history) {
+        SystemUnderTest system = run.system();
+        FaultsRecord faults = run.earlier().inWindow(run.faults());
+        long since = run.earlier().windowFrom();
+        SideModels models =
+                new SideModels(history, workload, options, run.ofWorkload().verdict());
+        List<NodeEvent> events = StoredRun.lines(folder.events(), NodeEvent.class).stream()
+                .filter(event -> event.time() >= since && !event.kind().startsWith(NodeEvent.KUBERNETES))
+                .toList();
+        List<String> entry = test.topology().entryAmong(test.nodes());
+        AskedLevels levels = new ClientLevels(system, workload, options, entry.size()).in(history);
+        Set<String> answers = workload.answers();
+        Conditions conditions = RunConditions.of(
+                        test,
+                        !run.isScripted(),
+                        Routing.of(system, workload, options) != Routing.PINNED,
+                        since,
+                        system.slowAfter(),
+                        levels,
+                        () -> StoredRun.lines(folder.nodeMetrics(), NodeSample.class))
+                .with(RunConditions.offer(test, folder));
+        History service = run.service(history);
+        Measurement measurement = measurement(history, models);
+        return measurement
+                .of(history, service, faults, conditions)
+                .withShards(shards().map(shards -> measurement.of(shards, service, conditions))
+                        .orElse(null))
+                .with(Elections.of(events, faults.faults()))
+                .with(
+                        new Partitions(answers, levels).of(service, faults.faults(), events),
+                        new LevelComparison(workload.reads(), answers, levels, level -> models.of(level, levels))
+                                .of(service),
+                        workload instanceof SpreadsWork spreads
+                                ? Takeovers.of(entry, spreads.doneByNode(history), faults.faults(), events)
+                                : null)
+                .withDistribution(
+                        Balancing.of(
+                                test.topology(),
+                                StoredRun.lines(folder.balancing(), RequestCount.class),
+                                run.faults().faults(),
+                                conditions.limit()),
+                        conditions.routed() || !workload.canBeRouted(options) || since > 0
+                                ? null
+                                : PinnedClients.warning(service, workload, faults)
+                                        .orElse(null));
+    }
+
+    private Optional<ShardMeasurement> shards() {
+        List<ShardSample> samples = StoredRun.lines(folder.shards(), ShardSample.class);
+        int nodes = (int) samples.stream().map(ShardSample::node).distinct().count();
+        return run.system() instanceof Sharded sharded && !samples.stream().allMatch(ShardSample::failed)
+                ? Optional.of(new ShardMeasurement(
+                        samples,
+                        sharded.spareNodes(nodes, options),
+                        call -> workload.keys(call.function(), call.argument()),
+                        key -> sharded.position(key, options)))
+                : Optional.empty();
+    }
+
+    private Measurement measurement(History history, SideModels models) {
+        Finding checked = run.ofWorkload();
+        boolean linearizable = checked.checker().equals(SideModels.LINEARIZABLE) && checked.verdict() instanceof Valid;
+        Leaders leaders = Leaders.of(StoredRun.lines(folder.roles(), RoleChange.class));
+        Losses losses = workload.checker(options) instanceof TellsLosses checker
+                ? checker.losses(history).orElse(null)
+                : null;
+        return new Measurement(workload.reads(), workload.answers(), linearizable, leaders, models, losses);
+    }
+}

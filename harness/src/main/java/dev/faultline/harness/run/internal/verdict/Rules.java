@@ -1,0 +1,46 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import java.util.List;
+
+/**
+ * The rules of the verdict. The worst result wins. The order decides only which cause is named first, and {@code
+ * verdict.json} always lists the workload's own check as its first finding.
+ */
+public final class Rules {
+    private static final List<Rule> ALL = List.of(
+            // The system kept its guarantees.
+            DataRules::workloadIsValid,
+            DataRules::everyKindSucceeded,
+            DataRules::noLogIsFatal,
+
+            // The run was a meaningful test.
+            FaultRules::metLoad,
+            ServiceRules::somethingSucceeded,
+            MissingFaults::check,
+            FaultRules::tookEffect,
+            ServiceRules::keptServing,
+            FaultRules::nothingElseHappened,
+            ServiceRules::recovered,
+            DataRules::repliesWereUnderstood,
+            ServiceAfterFaults::check,
+            DataRules::logsWereCollected,
+
+            // The data is whole.
+            DataRules::noValueIsCorrupt,
+            DataRules::replicasAgree,
+            DataRules::replicasAnswered,
+            DataRules::liveViolationIsConfirmed,
+
+            // The drills and objectives that the user asked for were passed.
+            DrillRules::overloadEnded,
+            DrillRules::backupRestores,
+            DrillRules::objectivesWereMet);
+
+    private Rules() {}
+
+    /** Applies every rule to the run. */
+    public static Results check(StoredRun run) {
+        return new Results(
+                ALL.stream().flatMap(rule -> rule.check(run).stream()).toList());
+    }
+}

@@ -1,0 +1,189 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.HistoryFormatException;
+import dev.faultline.checkers.history.Recovered;
+import dev.faultline.checkers.sanity.Substance;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.internal.backup.BackupRecord;
+import dev.faultline.harness.run.judge.Earlier;
+import dev.faultline.harness.run.judge.HistoryWindow;
+import dev.faultline.harness.run.judge.ReplicaVerdict;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.JsonLines;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files of a run, each read once, and the results that several rules need. */
+public final class StoredRun {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredRun.class);
+
+    private final SystemUnderTest system;
+    private final Workload<?> workload;
+    private final Options options;
+    private final RunFolder folder;
+    private final TestRecord test;
+    private final FaultsRecord faults;
+    private final Earlier earlier;
+    private final History history;
+    private final History service;
+    private final Finding ofWorkload;
+    private final Optional<ReplicaVerdict> replicas;
+    private @Nullable Measured measured;
+
+    /**
+     * Reads a run and checks its history with the workload's checker.
+     *
+     * @param windowBytes a longer history is checked in parts, and only its end is kept in memory
+     * @throws IllegalArgumentException when a file of the run is damaged, in one line
+     */
+    public StoredRun(
+            SystemUnderTest system, Workload<?> workload, Options options, RunFolder folder, long windowBytes) {
+        this.system = system;
+        this.workload = workload;
+        this.options = options;
+        this.folder = folder;
+        test = Json.read(folder.test(), TestRecord.class);
+        faults = Files.exists(folder.faults())
+                ? Json.read(folder.faults(), FaultsRecord.class)
+                : new FaultsRecord(List.of(), null, List.of());
+        try {
+            earlier = cutWindow(windowBytes).orElse(Earlier.NOTHING);
+            Recovered recovered = History.recover(folder.shown().history());
+            recovered.dropped().ifPresent(torn -> LOG.warn("{}: {}", folder.history(), torn));
+            history = recovered.history();
+        } catch (HistoryFormatException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + folder.history() + ": " + e.getMessage(), e);
+        }
+        service = service(history);
+        ofWorkload = Substance.find(workload.checker(options), history);
+        replicas = workload.replicas(options).flatMap(compared -> ReplicaVerdict.of(compared, history, test));
+    }
+
+    /** Objectives, open loops and the check of a restored backup need the whole history. */
+    private Optional<Earlier> cutWindow(long windowBytes) throws IOException {
+        Files.deleteIfExists(folder.window().history());
+        ProgressRule rule = progress();
+        return test.objectives().isEmpty()
+                        && !test.openLoop()
+                        && BackupRecord.read(folder).isEmpty()
+                ? new HistoryWindow(workload.checker(options), faults, part -> rule.served(service(part)))
+                        .cut(folder, windowBytes)
+                : Optional.empty();
+    }
+
+    SystemUnderTest system() {
+        return system;
+    }
+
+    Workload<?> workload() {
+        return workload;
+    }
+
+    Options options() {
+        return options;
+    }
+
+    RunFolder folder() {
+        return folder;
+    }
+
+    public TestRecord test() {
+        return test;
+    }
+
+    public FaultsRecord faults() {
+        return faults;
+    }
+
+    /** What is known of the part of a long history that {@link #history} leaves out. */
+    public Earlier earlier() {
+        return earlier;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    /** The operations whose success shows that the cluster was available. */
+    History service() {
+        return service;
+    }
+
+    History service(History part) {
+        return Successes.without(workload.servedLocally(), part);
+    }
+
+    /** The finding of the workload's own checker. */
+    Finding ofWorkload() {
+        return ofWorkload;
+    }
+
+    /** Whether a schedule lists the operations, as after shrinking. Then none of them need fall into a fault. */
+    boolean isScripted() {
+        return Files.exists(folder.asked());
+    }
+
+    /** Whether the run can show that the system serves when it should. */
+    boolean mustServe() {
+        return !isScripted() && !workload.changesMembers();
+    }
+
+    ProgressRule progress() {
+        return ProgressRule.of(test, faults, failover());
+    }
+
+    /** How long the system may need for a failover. */
+    Duration failover() {
+        return system.usualFaultHold().orElse(ProgressRule.USUAL_FAILOVER);
+    }
+
+    /** Empty unless the final reads of the replicas differ. */
+    Optional<ReplicaVerdict> replicas() {
+        return replicas;
+    }
+
+    Measured measured() {
+        if (measured == null) {
+            measured = new Measured(this);
+        }
+        return measured;
+    }
+
+    /** The content of {@code metrics.json}. */
+    public MetricsRecord metrics() {
+        return measured().metrics().with(measured().objectives().outcomes());
+    }
+
+    /** The records of a file, or none if it cannot be read: no verdict on the data depends on such a file. */
+    static <T> List<T> lines(Path file, Class<T> type) {
+        List<T> lines = new ArrayList<>();
+        try {
+            if (Files.exists(file)) {
+                JsonLines.read(file, type, lines::add);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("{} cannot be read", file, e);
+            return List.of();
+        }
+        return lines;
+    }
+}
