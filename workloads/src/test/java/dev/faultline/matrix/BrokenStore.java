@@ -1,0 +1,227 @@
+package dev.faultline.matrix;
+
+import dev.faultline.harness.time.Clock;
+import dev.faultline.matrix.Operations.Effect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A store that is linearizable unless a {@link Defect} is switched on. It serves one workload, and all its replicas
+ * share one lock. Defects strike by counting requests, never by chance or by the clock.
+ */
+final class BrokenStore {
+    /** The server closes the connection instead of replying. */
+    static final Effect LOST = Effect.of(-1);
+
+    /** The server keeps the connection open and never replies. */
+    static final Effect NEVER = Effect.of(-2);
+
+    static final Effect UNAVAILABLE = Effect.of(503);
+
+    private static final int FEW = 3;
+    private static final Duration RACE_WINDOW = Duration.ofSeconds(1);
+
+    private final Defect defect;
+
+    /** The data after each write, by replica. Replicas share the first entry unless they do not replicate. */
+    private final Map<Integer, List<Map<String, List<Long>>>> versions = new HashMap<>();
+
+    private final Map<String, List<Long>> opening = new TreeMap<>();
+    private final Map<String, Effect> replies = new HashMap<>();
+    private boolean restarted;
+    private boolean racing;
+    private int requests;
+    private int chances;
+    private int strikes;
+
+    BrokenStore(Defect defect) {
+        this.defect = defect;
+    }
+
+    /** How often the defect has changed what the store did. */
+    synchronized int strikes() {
+        return strikes;
+    }
+
+    /** Waits for more requests, so that a fault has load before and during it even on a busy machine. */
+    synchronized void awaitRequests(int count, Duration limit) {
+        int wanted = requests + count;
+        await(() -> requests >= wanted, limit);
+    }
+
+    synchronized void restart() {
+        restarted = true;
+        List<Map<String, List<Long>>> log = log(0);
+        if (always(Defect.RESTART_ONLY) || log.size() <= FEW) {
+            return;
+        }
+        if (always(Defect.ACK_EARLY)) {
+            log.add(log.get(FEW));
+        }
+    }
+
+    synchronized Effect handle(int replica, Request request) {
+        requests++;
+        notifyAll();
+        if (request.is("open")) {
+            opening.put(request.arguments().get(0), List.of(request.number(1)));
+            return Effect.of(200);
+        }
+        if (request.arguments().contains("warm-up")) {
+            return Effect.of(404);
+        }
+        if (request.writes() && always(Defect.STALL)) {
+            return NEVER;
+        }
+        if (refuses(request)) {
+            return UNAVAILABLE;
+        }
+        if (request.is("read")) {
+            return read(replica, request);
+        }
+        if (!defect.losesReplies()) {
+            return change(log(replica), request);
+        }
+        Effect earlier = replies.get(request.id());
+        if (earlier != null) {
+            return earlier.changes().isEmpty() || always(Defect.LOST_REPLIES_ONLY) || !always(Defect.IGNORE_KEY)
+                    ? earlier
+                    : change(log(replica), request);
+        }
+        Effect effect = change(log(replica), request);
+        replies.put(request.id(), effect);
+        return request.writes() && ++chances % FEW == 0 ? LOST : effect;
+    }
+
+    private boolean refuses(Request request) {
+        if (request.is("read")) {
+            return always(Defect.STOPS_READS);
+        }
+        return request.writes()
+                && (always(Defect.READ_ONLY)
+                        || (defect == Defect.MOSTLY_STALL && ++chances % 20 != 0 && always(defect))
+                        || ((request.is("cas") || request.is("enqueue")) && always(Defect.STOPS_ONE_WRITE)));
+    }
+
+    private Effect read(int replica, Request request) {
+        if (sometimes(Defect.GARBLES_READ, request)) {
+            return Effect.value("\"2?\"");
+        }
+        List<Map<String, List<Long>>> log = log(replica);
+        int latest = log.size() - 1;
+        int shown = switch (defect) {
+            case STALE_CACHE -> latest - latest % 10;
+            case FROZEN_CACHE -> Math.min(latest, FEW);
+            case FROZEN_REPLICA -> replica == 1 ? Math.min(latest, FEW) : latest;
+            case ONE_WRITE_BEHIND -> Math.max(0, latest - 1);
+            default -> latest;
+        };
+        strikes += shown < latest ? 1 : 0;
+        return effect(log.get(shown), request);
+    }
+
+    private Effect change(List<Map<String, List<Long>>> log, Request request) {
+        Effect effect = effect(latest(log), request);
+        Map<String, List<Long>> changes = effect.changes();
+        if (changes.isEmpty()) {
+            return effect;
+        }
+        if (!request.is("write") && defect == Defect.TWO_STEPS && !racing) {
+            awaitRival(log, changes);
+        }
+        if (request.writes() && sometimes(Defect.ERROR_200, request)) {
+            return new Effect(200, "{\"error\": \"the database is down\"}", Map.of());
+        }
+        if (request.writes()
+                && (always(Defect.NO_COMMIT)
+                        || always(Defect.NO_COMMIT_LATER)
+                        || sometimes(Defect.DROPS_WRITE, request))) {
+            return effect;
+        }
+        commit(log, changes);
+        if (!request.writes()) {
+            return effect;
+        }
+        Map<String, List<Long>> again =
+                defect == Defect.APPLIES_TWICE ? effect(latest(log), request).changes() : Map.of();
+        if (!again.isEmpty() && sometimes(Defect.APPLIES_TWICE, request)) {
+            commit(log, again);
+        }
+        if (!List.of(0L).equals(changes.get(key(request))) && sometimes(Defect.FORGETS_KEY, request)) {
+            latest(log).remove(key(request));
+        }
+        return sometimes(Defect.APPLIES_FAILED, request) ? UNAVAILABLE : effect;
+    }
+
+    /** Gives up the lock until another request has changed one of these keys. */
+    private void awaitRival(List<Map<String, List<Long>>> log, Map<String, List<Long>> changes) {
+        Map<String, List<Long>> before = latest(log);
+        racing = true;
+        BooleanSupplier changed = () -> changes.keySet().stream()
+                .anyMatch(key ->
+                        !before.getOrDefault(key, List.of()).equals(latest(log).getOrDefault(key, List.of())));
+        strikes += await(changed, RACE_WINDOW) ? 1 : 0;
+        racing = false;
+    }
+
+    private Effect effect(Map<String, List<Long>> data, Request request) {
+        return new Operations(data, key(request), this::always, other -> sometimes(other, request)).of(request);
+    }
+
+    private String key(Request request) {
+        String key = request.arguments().isEmpty() ? "0" : request.arguments().get(0);
+        return !key.equals("0") && always(Defect.MIXES_KEYS) ? "0" : key;
+    }
+
+    private List<Map<String, List<Long>>> log(int replica) {
+        return versions.computeIfAbsent(
+                replica > 0 && always(Defect.NO_REPLICATION) ? replica : 0, any -> new ArrayList<>(List.of(opening)));
+    }
+
+    private static Map<String, List<Long>> latest(List<Map<String, List<Long>>> log) {
+        return log.get(log.size() - 1);
+    }
+
+    private void commit(List<Map<String, List<Long>>> log, Map<String, List<Long>> changes) {
+        Map<String, List<Long>> next = new TreeMap<>(latest(log));
+        next.putAll(changes);
+        log.add(next);
+        notifyAll();
+    }
+
+    private boolean always(Defect wanted) {
+        boolean strikesNow = defect == wanted && (restarted || !defect.needsRestart());
+        strikes += strikesNow ? 1 : 0;
+        return strikesNow;
+    }
+
+    /**
+     * Strikes only once, at the third chance, because once must be enough. A register may be overwritten before anyone
+     * reads it, so there it strikes at every third chance.
+     */
+    private boolean sometimes(Defect wanted, Request request) {
+        return defect == wanted
+                && ++chances % FEW == 0
+                && (chances == FEW || request.section().equals("register"))
+                && always(wanted);
+    }
+
+    private boolean await(BooleanSupplier condition, Duration limit) {
+        Clock clock = Clock.system();
+        long deadline = clock.nanos() + limit.toNanos();
+        try {
+            while (!condition.getAsBoolean() && clock.nanos() < deadline) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - clock.nanos());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return condition.getAsBoolean();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.faultline.cli.internal.console.Logging;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** With default options, no workload passes a store that breaks its guarantee, and each passes the correct store. */
+@Isolated
+class BrokenStoreIT {
+    /** A run mostly waits. */
+    private final ExecutorService runs = Executors.newFixedThreadPool(12);
+
+    @AfterEach
+    void stopRuns() {
+        runs.shutdownNow();
+    }
+
+    @TestFactory
+    List<DynamicTest> each_cell_has_its_verdict(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path results) {
+        Logging.quiet();
+        return Cell.all().stream()
+                .filter(cell -> cell.toString().contains(System.getProperty("faultline.rows", "")))
+                .map(cell -> {
+                    Future<Cell.Result> result = runs.submit(() -> cell.run(results));
+                    return dynamicTest(cell.toString(), () -> check(cell, result.get()));
+                })
+                .toList();
+    }
+
+    private static void check(Cell cell, Cell.Result result) {
+        assertThat(result.exitCode())
+                .as("the exit code of %s: %s", cell, result)
+                .isEqualTo(cell.expected());
+        if (cell.defect() != Defect.NONE) {
+            assertThat(result.strikes())
+                    .as("how often the defect struck in %s", cell)
+                    .isPositive();
+        }
+    }
+}

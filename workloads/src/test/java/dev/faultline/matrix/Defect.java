@@ -1,0 +1,130 @@
+package dev.faultline.matrix;
+
+/**
+ * The switches of {@link BrokenStore}, each with the verdicts that it must cause. A cell is named by its workload, which
+ * stands for all shapes, or as {@code workload@shape}.
+ *
+ * <p>A declared HTTP client does not promise fresh final reads. Wrong final balances and replicas that differ could
+ * therefore be lag, and are UNKNOWN.
+ */
+enum Defect {
+    /** The correct store. */
+    NONE("", "", Cell.ALL),
+    /** The correct store, with a node that is killed and restarted. */
+    RESTART_ONLY("", "", Cell.ALL),
+    /** The correct store, which loses replies and recognizes the requests that are sent again. */
+    LOST_REPLIES_ONLY("", "", Cell.WRITING),
+
+    /** One acknowledged write is not applied. */
+    DROPS_WRITE("set set-full register counter queue", "bank"),
+    /** No acknowledged write is applied. */
+    NO_COMMIT("set set-full register counter queue unique-ids", "bank"),
+    /** No acknowledged write is applied after a restart. */
+    NO_COMMIT_LATER("set set-full register counter queue unique-ids", "bank"),
+    /** A restart loses all writes but the first few. */
+    ACK_EARLY("set set-full counter queue unique-ids", "bank"),
+    /** One write is applied twice. */
+    APPLIES_TWICE("set set-full counter queue", "bank"),
+    /** Replies are lost, and a request that is sent again is applied again. */
+    IGNORE_KEY("set set-full counter queue", "bank"),
+    /** A write is applied, but answered with a status that promises that it had no effect. */
+    APPLIES_FAILED("set set-full register counter queue", "bank"),
+    /** A request fails, and the error is sent with status 200. */
+    ERROR_200("set set-full register counter queue", "bank unique-ids"),
+    /** A write stores another number than it was given. */
+    CORRUPTS_VALUE("set set-full register counter queue bank", ""),
+    /** A write reads, waits until another request has changed the same data, and then overwrites that change. */
+    TWO_STEPS("set set-full register counter queue bank unique-ids", ""),
+    /** Everything under one key disappears. */
+    FORGETS_KEY("set set-full register counter queue bank unique-ids", ""),
+    /** All keys share one value. In three nodes, a short run of {@code register} uses only one key. */
+    MIXES_KEYS("register@one-node register@behind-entry counter queue", ""),
+
+    /** Reads come from a cache that is refreshed after every tenth write. */
+    STALE_CACHE("set-full register counter", ""),
+    /** Reads come from a cache that is filled after the first few writes, and never refreshed. */
+    FROZEN_CACHE("set set-full register counter", "bank"),
+    /** Reads never show the latest write. */
+    ONE_WRITE_BEHIND("set set-full register counter", "bank"),
+    /** A read returns text instead of a number. */
+    GARBLES_READ("", "set-full register counter bank"),
+    /** One replica stops applying writes, and goes on answering reads. */
+    FROZEN_REPLICA("set-full register counter", "set bank"),
+    /** Each replica keeps its writes to itself. */
+    NO_REPLICATION("set-full register counter queue unique-ids", "set bank"),
+
+    /** The second page of a set begins with the last element of the first. */
+    PAGES_OVERLAP("set set-full", ""),
+    /** An element is missing between two pages. */
+    PAGES_SKIP("set set-full", ""),
+    /** The first page claims to be the last. */
+    PAGES_END_EARLY("set set-full", ""),
+
+    /** A compare-and-set succeeds whatever the key holds, and a transfer whatever the balance is. */
+    IGNORES_CONDITION("register bank", ""),
+    /** A compare-and-set that does not match is refused, but writes its value. */
+    REJECTS_BUT_WRITES("register", ""),
+    /** A compare-and-set that does not match writes nothing, but is acknowledged. */
+    HIDES_MISMATCH("register", ""),
+    /** Every compare-and-set and every transfer is refused as if its condition did not hold. */
+    REJECTS_ALL("", "register bank"),
+    /** The same, but only after a restart. */
+    REJECTS_ALL_LATER("", "register bank"),
+
+    /** A transfer takes the money from one account, and does not pay it into the other. */
+    HALF_TRANSFER("bank", ""),
+    /** A read shows a transfer half applied. */
+    TORN_READ("bank", ""),
+    /** A transfer pays a third account. */
+    PAYS_WRONG_ACCOUNT("", "bank"),
+
+    /** A dequeue returns the newest element. */
+    REORDERS_QUEUE("queue", ""),
+    /** A dequeue leaves its element in the queue. */
+    DELIVERS_TWICE("queue", ""),
+    /** A dequeue reports that a queue with elements is empty. */
+    FALSELY_EMPTY("queue", ""),
+    /** An ID is issued a second time. */
+    REPEATS_ID("unique-ids", ""),
+
+    /** After a restart, writes and probes never get a reply. */
+    STALL("", Cell.ALL),
+    /** After a restart, 19 of 20 writes and probes fail. */
+    MOSTLY_STALL("", Cell.ALL),
+    /** After a restart, every compare-and-set and every enqueue fails. All other requests work. */
+    STOPS_ONE_WRITE("", "register queue"),
+    /** After a restart, every read fails. */
+    STOPS_READS("", "set set-full register counter bank"),
+    /** Every write and every probe fails, from the start. */
+    READ_ONLY("", Cell.ALL);
+
+    final String invalid;
+    final String unknown;
+    final String valid;
+
+    Defect(String invalid, String unknown) {
+        this(invalid, unknown, "");
+    }
+
+    Defect(String invalid, String unknown, String valid) {
+        this.invalid = invalid;
+        this.unknown = unknown;
+        this.valid = valid;
+    }
+
+    boolean needsRestart() {
+        return switch (this) {
+            case RESTART_ONLY, NO_COMMIT_LATER, ACK_EARLY, REJECTS_ALL_LATER -> true;
+            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS -> true;
+            default -> false;
+        };
+    }
+
+    boolean needsReplicas() {
+        return this == FROZEN_REPLICA || this == NO_REPLICATION;
+    }
+
+    boolean losesReplies() {
+        return this == LOST_REPLIES_ONLY || this == IGNORE_KEY;
+    }
+}
