@@ -4,6 +4,7 @@ import dev.faultline.checkers.collections.TotalQueueChecker;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 
@@ -31,7 +32,7 @@ record DrainedQueueChecker(boolean inOrder) implements Checker {
         return finding.verdict() instanceof Valid && foundEmpty
                 ? new Finding(
                         finding.checker(),
-                        Verdict.unknown(
+                        Unknown.Kind.UNREADABLE.because(
                                 "nothing was lost; but because the history has drains, dequeues that reported an"
                                         + " empty queue were not checked"),
                         finding.details())

@@ -79,9 +79,12 @@ public final class CounterBoundsChecker implements Checker {
         try {
             return new Sums(history, initial, finalOnly).finding(name());
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         } catch (ArithmeticException e) {
-            return new Finding(name(), new Unknown("the sum of the additions does not fit in 64 bits"), Map.of());
+            return new Finding(
+                    name(),
+                    Unknown.Kind.UNREADABLE.because("the sum of the additions does not fit in 64 bits"),
+                    Map.of());
         }
     }
 
@@ -225,10 +228,12 @@ public final class CounterBoundsChecker implements Checker {
 
         private Verdict withoutWrongRead() {
             if (reads.isEmpty()) {
-                return Verdict.unknown(finalOnly ? "no read marked :final? true was answered" : "no read was answered");
+                return finalOnly
+                        ? Unknown.Kind.NO_FINAL_READ.because("no read marked :final? true was answered")
+                        : Unknown.Kind.NOTHING_TESTED.because("no read was answered");
             }
             return undecided
-                    ? Verdict.unknown(
+                    ? Unknown.Kind.UNKNOWN_OUTCOMES.because(
                             "the updates of unknown outcome have too many possible sums to check a final read")
                     : Verdict.valid();
         }

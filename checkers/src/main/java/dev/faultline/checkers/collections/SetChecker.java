@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>recovered</em>: its add had an unknown outcome, and a final read contains it. This is allowed.
  *   <li><em>partial</em>: its add was acknowledged, and only some final reads contain it. This is counted and reported,
  *       but allowed, because a node may lag. It is INVALID only with {@link #inEveryFinalRead}.
+ *   <li><em>duplicated</em>: one read contains it more than once. It is INVALID only with {@link #withoutDuplicates}.
  * </ul>
  *
  * <p>Without a final read, the verdict is UNKNOWN. The time is linear in the number of elements that were read.
@@ -58,13 +59,15 @@ public final class SetChecker implements Checker, TellsLosses {
 
     private final Rule rule;
     private final boolean strict;
+    private final boolean duplicatesAllowed;
 
     /** Creates a checker that counts an element as kept if any final read contains it. */
     public SetChecker() {
-        this(Rule.ANY);
+        this(Rule.ANY, true);
     }
 
-    private SetChecker(Rule rule) {
+    private SetChecker(Rule rule, boolean duplicatesAllowed) {
+        this.duplicatesAllowed = duplicatesAllowed;
         this.rule = rule;
         this.strict = rule.compareTo(Rule.EVERY) >= 0;
     }
@@ -75,7 +78,7 @@ public final class SetChecker implements Checker, TellsLosses {
      * lost.
      */
     public SetChecker inSomeLastRead() {
-        return new SetChecker(Rule.LAST);
+        return new SetChecker(Rule.LAST, duplicatesAllowed);
     }
 
     /**
@@ -86,17 +89,22 @@ public final class SetChecker implements Checker, TellsLosses {
      * none of its final reads, VALID becomes UNKNOWN.
      */
     public SetChecker inEveryFinalRead() {
-        return new SetChecker(Rule.EVERY);
+        return new SetChecker(Rule.EVERY, duplicatesAllowed);
     }
 
     /** As {@link #inEveryFinalRead}, and any read, final or not, must hold every element that was acknowledged before it began. */
     public SetChecker freshReads() {
-        return new SetChecker(Rule.FRESH);
+        return new SetChecker(Rule.FRESH, duplicatesAllowed);
     }
 
     /** As {@link #freshReads}, and a read must also hold every element that another read had returned before it began. */
     public SetChecker linearizableReads() {
-        return new SetChecker(Rule.LINEARIZABLE);
+        return new SetChecker(Rule.LINEARIZABLE, duplicatesAllowed);
+    }
+
+    /** Returns a checker that also forbids a read to contain an element twice, as it does if an add was applied twice. */
+    public SetChecker withoutDuplicates() {
+        return new SetChecker(rule, false);
     }
 
     @Override
@@ -119,7 +127,7 @@ public final class SetChecker implements Checker, TellsLosses {
         try {
             return judge(history);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -159,6 +167,10 @@ public final class SetChecker implements Checker, TellsLosses {
         if (!contents.lost.isEmpty() || !unexpected.isEmpty()) {
             return new Finding(name(), Verdict.invalid(witness), details);
         }
+        Optional<Witness> duplicates = duplicatesAllowed ? Optional.empty() : Duplicates.in(contents.reads);
+        if (duplicates.isPresent()) {
+            return new Finding(name(), Verdict.invalid(duplicates.get()), details);
+        }
         if (rule.compareTo(Rule.FRESH) >= 0) {
             Optional<Witness> stale =
                     StaleReads.first(contents.acknowledged, contents.reads, rule == Rule.LINEARIZABLE);
@@ -184,12 +196,12 @@ public final class SetChecker implements Checker, TellsLosses {
 
     private Verdict withoutViolation(History history, Contents contents) {
         if (contents.finals.isEmpty()) {
-            return Verdict.unknown("no read was answered after the last add had been acknowledged");
+            return Unknown.Kind.NO_FINAL_READ.because("no read was answered after the last add had been acknowledged");
         }
         Set<String> silent = strict ? silent(history, contents) : Set.of();
         return silent.isEmpty()
                 ? Verdict.valid()
-                : Verdict.unknown("no final read was answered by " + String.join(", ", silent)
+                : Unknown.Kind.NO_FINAL_READ.because("no final read was answered by " + String.join(", ", silent)
                         + ", so acknowledged elements may be missing there");
     }
 

@@ -113,7 +113,7 @@ public final class SetFullChecker implements Checker, TellsLosses {
         try {
             return new Sorted(history, every, duplicates).finding(name(), fresh);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -226,11 +226,12 @@ public final class SetFullChecker implements Checker, TellsLosses {
                         set, set.size() - of(Fate.UNCERTAIN).size(), of(Fate.LOST), finals.missing(), twice, stale));
             }
             if (set.reads() == 0) {
-                return Verdict.unknown("no read was answered");
+                return Unknown.Kind.NOTHING_TESTED.because("no read was answered");
             }
             return of(Fate.STABLE).isEmpty() && of(Fate.STALE).isEmpty()
-                    ? Verdict.unknown("no read returned an element, and no read began after an add was acknowledged")
-                    : finals.doubt().<Verdict>map(Verdict::unknown).orElseGet(Verdict::valid);
+                    ? Unknown.Kind.NOTHING_TESTED.because(
+                            "no read returned an element, and no read began after an add was acknowledged")
+                    : finals.doubt().map(Unknown.Kind.NO_FINAL_READ::because).orElseGet(Verdict::valid);
         }
 
         Optional<Losses> losses() {

@@ -87,7 +87,7 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
         try {
             return judge(QueueFates.of(history, keepsUntilTold));
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -137,21 +137,21 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
                     new TotalQueueWitness(queue, isDuplicated, isReordered ? overtaking : Overtaking.NOTHING));
         }
         if (queue.acknowledged + queue.deliveries() == 0) {
-            return Verdict.unknown("no message was acknowledged or dequeued");
+            return Unknown.Kind.NOTHING_TESTED.because("no message was acknowledged or dequeued");
         }
         if (!queue.perhapsDrained.isEmpty()) {
-            return Verdict.unknown(missing(queue, queue.perhapsDrained)
+            return Unknown.Kind.UNKNOWN_OUTCOMES.because(missing(queue, queue.perhapsDrained)
                     + " never appeared in a dequeue's result, but a drain with an unknown outcome may have taken any"
                     + " message");
         }
         if (inOrder && isHidden && overtaking.count() > 0) {
-            return Verdict.unknown(
+            return Unknown.Kind.UNKNOWN_OUTCOMES.because(
                     "messages were dequeued out of order, but they may be redeliveries: a dequeue with an unknown"
                             + " outcome may already have taken them in order");
         }
         return queue.left.isEmpty()
                 ? Verdict.valid()
-                : Verdict.unknown(missing(queue, queue.left)
+                : Unknown.Kind.NO_FINAL_READ.because(missing(queue, queue.left)
                         + " never left the queue and may still be in it, because no client found the queue empty"
                         + " afterwards");
     }

@@ -47,7 +47,7 @@ public final class UniqueIdsChecker implements Checker {
         try {
             return new Ids(history.columns()).finding(name());
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -104,7 +104,7 @@ public final class UniqueIdsChecker implements Checker {
             Verdict verdict = !again.isEmpty()
                     ? Verdict.invalid(tale())
                     : given < 2
-                            ? Verdict.unknown(
+                            ? Unknown.Kind.NOTHING_TESTED.because(
                                     given == 0
                                             ? "no id was issued"
                                             : "only one id was issued, so no duplicate was possible")

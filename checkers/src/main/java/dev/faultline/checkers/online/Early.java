@@ -4,6 +4,7 @@ import dev.faultline.checkers.collections.CounterBoundsChecker;
 import dev.faultline.checkers.collections.SetFullChecker;
 import dev.faultline.checkers.election.Succession;
 import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -41,6 +42,9 @@ record Early(Checker checker, boolean keyed, Cut cut, boolean anyOrder) {
 
     /** Empty when the checker needs a history that is over. */
     static Optional<Early> of(Checker checker) {
+        if (checker instanceof ExtendedChecker extended) {
+            return of(extended.base());
+        }
         if (checker instanceof Linearizability<?> linearizability) {
             boolean keyed = linearizability.keyBy().equals(KeyBy.VALUE_TUPLE);
             boolean whole = !keyed && !linearizability.keyBy().equals(KeyBy.NONE);

@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.TellsVacuity;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,23 +28,23 @@ import org.jspecify.annotations.Nullable;
  * total is not specified either, all reads must agree with the first, and a single read gives UNKNOWN. Reads of nil are
  * ignored.
  *
- * <p>Only with {@link #finalBalances} can the checker detect a transfer that is lost as a whole or applied twice.
- * Without it, the time is linear in the size of the history, and quadratic in the number of transfers around the first
+ * <p>Only the {@linkplain #finalBalances final balances} show a transfer that is lost as a whole or applied twice.
+ * Without them, the time is linear in the size of the history, and quadratic in the number of transfers around the first
  * wrong read.
  */
-public final class BankChecker implements Checker {
+public final class BankChecker implements Checker, TellsVacuity {
     private static final int NEARBY_MAX = 2_000;
 
     private final long accounts;
     private final long balance;
     private final @Nullable Long total;
     private final boolean overdrafts;
-    private final boolean finalBalances;
+    private final FinalBalances.@Nullable Rule finalBalances;
     private final boolean sagas;
 
     /** Creates a checker that knows neither the accounts nor the total. */
     public BankChecker() {
-        this(0, 0, null, false, false, false);
+        this(0, 0, null, false, null, false);
     }
 
     /**
@@ -50,7 +52,7 @@ public final class BankChecker implements Checker {
      * @param balance what is on each in the beginning
      */
     public BankChecker(long accounts, long balance) {
-        this(accounts, balance, null, false, false, false);
+        this(accounts, balance, null, false, null, false);
         if (accounts < 1) {
             throw new IllegalArgumentException("accounts: must be 1 or more, not " + accounts);
         }
@@ -61,7 +63,7 @@ public final class BankChecker implements Checker {
             long balance,
             @Nullable Long total,
             boolean overdrafts,
-            boolean finalBalances,
+            FinalBalances.@Nullable Rule finalBalances,
             boolean sagas) {
         this.accounts = accounts;
         this.balance = balance;
@@ -73,7 +75,7 @@ public final class BankChecker implements Checker {
 
     /** Creates a checker that knows the total of all balances, but not the accounts. */
     public static BankChecker total(long total) {
-        return new BankChecker(0, 0, total, false, false, false);
+        return new BankChecker(0, 0, total, false, null, false);
     }
 
     /** Returns a checker that allows negative balances. */
@@ -90,10 +92,26 @@ public final class BankChecker implements Checker {
      * @throws IllegalArgumentException if this checker does not know the accounts and their initial balance
      */
     public BankChecker finalBalances(boolean compared) {
-        if (compared && accounts == 0) {
+        return with(compared ? FinalBalances.Rule.MUST_DECIDE : null);
+    }
+
+    /**
+     * Returns a checker that compares the final balances as {@link #finalBalances} does, but stays VALID if it cannot
+     * decide, and says so under {@link Finding#NOT_CHECKED}.
+     *
+     * @param fresh whether every read is known to show all transfers that succeeded before it; if not, one node with
+     *     matching balances is enough, and a mismatch on all nodes is UNKNOWN
+     * @throws IllegalArgumentException if this checker does not know the accounts and their initial balance
+     */
+    public BankChecker finalBalancesWherePossible(boolean fresh) {
+        return with(fresh ? FinalBalances.Rule.FRESH : FinalBalances.Rule.MAY_BE_STALE);
+    }
+
+    private BankChecker with(FinalBalances.@Nullable Rule rule) {
+        if (rule != null && accounts == 0) {
             throw new IllegalArgumentException("final-balances: needs the accounts and their initial balance");
         }
-        return new BankChecker(accounts, balance, total, overdrafts, compared, sagas);
+        return new BankChecker(accounts, balance, total, overdrafts, rule, sagas);
     }
 
     /**
@@ -124,7 +142,9 @@ public final class BankChecker implements Checker {
     public String claim() {
         return (sagas ? "no final read" : "no read") + " showed money created or lost"
                 + (overdrafts ? "" : ", or a negative balance")
-                + (finalBalances ? ", and the final balances match the transfers" : "");
+                + (finalBalances == FinalBalances.Rule.MUST_DECIDE
+                        ? ", and the final balances match the transfers"
+                        : "");
     }
 
     @Override
@@ -137,8 +157,28 @@ public final class BankChecker implements Checker {
         try {
             return judge(history.judged());
         } catch (MalformedOperation | ArithmeticException e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
+    }
+
+    /** A bank that stores no transfer keeps its total, so some read must show that money has moved. */
+    @Override
+    public Optional<String> vacuity(History history) {
+        List<Map<@Nullable Object, Long>> states = history.ok("read").stream()
+                .filter(read -> read.result() != null)
+                .map(BankRead::balances)
+                .distinct()
+                .limit(2)
+                .toList();
+        boolean unchanged = states.size() == 1
+                && (accounts > 0
+                        ? states.get(0).values().stream().allMatch(shown -> shown == balance)
+                        : history.ok("read").size() > 1
+                                && !history.ok("transfer").isEmpty());
+        return unchanged
+                ? Optional.of(
+                        "every read returned the same balances, so the history does not show that any transfer was stored")
+                : Optional.empty();
     }
 
     private Finding judge(List<Operation> operations) {
@@ -161,7 +201,10 @@ public final class BankChecker implements Checker {
         }
         answered.sort(Comparator.comparingInt(Operation::completedRank));
         if (answered.isEmpty()) {
-            return new Finding(name(), Verdict.unknown("no read was answered"), details(List.of(), 0, transfers));
+            return new Finding(
+                    name(),
+                    Unknown.Kind.NOTHING_TESTED.because("no read was answered"),
+                    details(List.of(), 0, transfers));
         }
         Books books = books(answered.get(0));
         List<BankRead> reads =
@@ -182,7 +225,7 @@ public final class BankChecker implements Checker {
     private Verdict ofSagas(
             SagaBalances last, List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
         if (last.lack().isPresent()) {
-            return Verdict.unknown(last.lack().get());
+            return Unknown.Kind.NO_FINAL_READ.because(last.lack().get());
         }
         List<BankRead> finals = reads.stream()
                 .filter(read -> last.reads().contains(read.operation()))
@@ -192,7 +235,7 @@ public final class BankChecker implements Checker {
             if (verdict instanceof Valid
                     && last.unsettled().contains(read.operation())
                     && ofReads(List.of(read), transfers, new LinkedHashMap<>()) instanceof Invalid) {
-                return Verdict.unknown(
+                return Unknown.Kind.NO_FINAL_READ.because(
                         "the final balances of " + read.operation().node()
                                 + " are unknown: its last read is wrong, but a saga may have been running");
             }
@@ -209,8 +252,8 @@ public final class BankChecker implements Checker {
 
     private Verdict ofReads(List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
-        return finalBalances && wrong.isEmpty()
-                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers)
+        return finalBalances != null && wrong.isEmpty()
+                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers, finalBalances)
                         .check(reads.stream().map(BankRead::operation).toList(), details)
                 : verdict(reads, wrong, transfers);
     }
@@ -240,7 +283,8 @@ public final class BankChecker implements Checker {
         boolean agreed = accounts == 0 && total == null;
         if (wrong.isEmpty()) {
             return agreed && reads.size() == 1
-                    ? Verdict.unknown("only one read was answered, and the expected total was not specified")
+                    ? Unknown.Kind.NOTHING_TESTED.because(
+                            "only one read was answered, and the expected total was not specified")
                     : Verdict.valid();
         }
         BankRead first = wrong.get(0);

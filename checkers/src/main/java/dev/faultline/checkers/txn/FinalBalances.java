@@ -9,6 +9,7 @@ import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Range;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -31,6 +32,18 @@ final class FinalBalances {
     private static final long STEPS_MAX = 20_000_000;
     private static final int SHOWN_MAX = 8;
 
+    /** What follows from final balances that do not match, or that cannot be checked. */
+    enum Rule {
+        /** The final reads are fresh, and the verdict is UNKNOWN if the check cannot decide. */
+        MUST_DECIDE,
+        /** The final reads are fresh. If the check cannot decide, the finding says so and stays VALID. */
+        FRESH,
+        /** As {@link #FRESH}, but one node with matching balances is enough, and a mismatch is UNKNOWN. */
+        MAY_BE_STALE
+    }
+
+    private final Rule rule;
+    private final long steps;
     private final int accounts;
     private final List<Transfer> succeeded;
     private final List<Transfer> resent;
@@ -38,7 +51,9 @@ final class FinalBalances {
     private final List<Long> expected;
 
     /** @param transfers the transfers that succeeded or have an unknown outcome */
-    FinalBalances(int accounts, long balance, List<Transfer> transfers) {
+    FinalBalances(int accounts, long balance, List<Transfer> transfers, Rule rule) {
+        this.rule = rule;
+        this.steps = rule == Rule.MUST_DECIDE ? STEPS_MAX : TransferSubsets.QUICK_STEPS;
         this.accounts = accounts;
         succeeded = transfers.stream().filter(t -> t.operation().isOk()).toList();
         unknown = transfers.stream().filter(t -> !t.operation().isOk()).toList();
@@ -67,7 +82,7 @@ final class FinalBalances {
         details.put("resent transfers", resent.size());
         details.put("unknown transfers", unknown.size());
         if (succeeded.isEmpty()) {
-            return Verdict.unknown("no transfer succeeded, so the final balances prove nothing");
+            return Unknown.Kind.NOTHING_TESTED.because("no transfer succeeded, so the final balances prove nothing");
         }
         int end = succeeded.stream()
                 .mapToInt(t -> t.operation().completedRank())
@@ -75,33 +90,75 @@ final class FinalBalances {
                 .orElseThrow();
         Map<@Nullable String, Operation> lastOfNode = new LinkedHashMap<>();
         reads.stream().filter(read -> read.invokedRank() > end).forEach(read -> lastOfNode.put(read.node(), read));
-        if (lastOfNode.isEmpty()) {
-            return Verdict.unknown("the final balances are unknown: no read succeeded after the last transfer");
-        }
         List<FinalRead> finals =
                 lastOfNode.values().stream().map(FinalRead::new).toList();
+        return rule == Rule.MUST_DECIDE ? decided(finals, details) : wherePossible(finals, details);
+    }
+
+    private Verdict decided(List<FinalRead> finals, Map<String, Object> details) {
+        if (finals.isEmpty()) {
+            return Unknown.Kind.NO_FINAL_READ.because(
+                    "the final balances are unknown: no read succeeded after the last transfer");
+        }
         Set<Fit> fits = finals.stream().map(read -> read.fit).collect(Collectors.toSet());
         if (fits.contains(Fit.OUT_OF_BUDGET)) {
-            return Verdict.unknown(
+            return Unknown.Kind.UNKNOWN_OUTCOMES.because(
                     "the search for transfers that explain the final balances ran out of steps; " + tooManyUnknown());
         }
         if (fits.size() > 1) {
-            return Verdict.unknown("the final balances match the transfers on some nodes but not on others,"
-                    + " whose reads may be stale");
+            return Unknown.Kind.MAY_BE_STALE.because(
+                    "the final balances match the transfers on some nodes but not on others,"
+                            + " whose reads may be stale");
         }
         return fits.contains(Fit.NO) ? Verdict.invalid(finals.get(0).witness()) : unlessHidden(finals.get(0), details);
     }
 
+    private Verdict wherePossible(List<FinalRead> finals, Map<String, Object> details) {
+        if (finals.isEmpty()) {
+            return unchecked("the final balances (no read succeeded after the last transfer)", details);
+        }
+        List<FinalRead> wrong =
+                finals.stream().filter(read -> read.fit == Fit.NO).toList();
+        if (rule == Rule.FRESH && !wrong.isEmpty()) {
+            return Verdict.invalid(wrong.get(0).witness());
+        }
+        if (wrong.size() == finals.size()) {
+            return Unknown.Kind.MAY_BE_STALE.because(wrong.get(0).mismatch()
+                    + ", unless the last reads of all nodes were stale (if this system's reads are never stale, pass"
+                    + " --option final-reads=linearizable, which makes this a violation)");
+        }
+        boolean undecided = finals.stream()
+                .filter(read -> read.fit == Fit.YES)
+                .findFirst()
+                .map(read -> 2 * read.hidden() > suspects().size())
+                .orElse(true);
+        return undecided
+                ? unchecked(
+                        "lost or doubled transfers (" + count(unknown.size(), "transfer")
+                                + " of unknown outcome could hide them; raise --op-timeout or shorten the run)",
+                        details)
+                : Verdict.valid();
+    }
+
+    private static Verdict unchecked(String gap, Map<String, Object> details) {
+        details.put(Finding.NOT_CHECKED, List.of(gap));
+        return Verdict.valid();
+    }
+
+    /** The transfers that are most likely to have been applied twice. */
+    private List<Transfer> suspects() {
+        return resent.isEmpty() ? succeeded : resent;
+    }
+
     /** Balances that match prove little if they would also match with a transfer applied twice. */
     private Verdict unlessHidden(FinalRead read, Map<String, Object> details) {
-        List<Transfer> suspects = resent.isEmpty() ? succeeded : resent;
-        int hidden = unknown.isEmpty()
-                ? 0
-                : read.ifDoubled(suspects, Set.of(Fit.YES, Fit.OUT_OF_BUDGET)).size();
+        List<Transfer> suspects = suspects();
+        int hidden = read.hidden();
         String kind = resent.isEmpty() ? "successful" : "resent";
         if (hidden == suspects.size()) {
-            return Verdict.unknown("the final balances match the transfers, but could also hide that any " + kind
-                    + " transfer was applied twice; " + tooManyUnknown());
+            return Unknown.Kind.UNKNOWN_OUTCOMES.because(
+                    "the final balances match the transfers, but could also hide that any " + kind
+                            + " transfer was applied twice; " + tooManyUnknown());
         }
         if (hidden > 0) {
             details.put(
@@ -143,8 +200,22 @@ final class FinalBalances {
                     .filter(transfer -> transfer.operation().invokedRank() < read.completedRank())
                     .map(FinalBalances.this::move)
                     .toList();
-            subsets = new TransferSubsets(accounts, possible, STEPS_MAX);
-            fit = subsets.fit(differences, STEPS_MAX);
+            subsets = new TransferSubsets(accounts, possible, steps);
+            fit = subsets.fit(differences, steps);
+        }
+
+        /** How many of the suspects could have been applied twice without causing a mismatch. */
+        int hidden() {
+            return unknown.isEmpty()
+                    ? 0
+                    : ifDoubled(suspects(), Set.of(Fit.YES, Fit.OUT_OF_BUDGET)).size();
+        }
+
+        String mismatch() {
+            int off = (int)
+                    differences.stream().filter(difference -> difference != 0).count();
+            return "the final balances of " + count(off, "account") + " do not match the transfers: a transfer"
+                    + " was applied twice, was lost, or took effect although it failed";
         }
 
         /** The transfers for which the search has one of these results, if the transfer is counted twice. */
@@ -152,7 +223,7 @@ final class FinalBalances {
             Set<Move> moves = transfers.stream().map(FinalBalances.this::move).collect(Collectors.toSet());
             Set<Move> matching = moves.stream()
                     .filter(move -> results.contains(
-                            subsets.fit(TransferSubsets.without(differences, move), STEPS_MAX / moves.size())))
+                            subsets.fit(TransferSubsets.without(differences, move), steps / moves.size())))
                     .collect(Collectors.toSet());
             return transfers.stream().filter(t -> matching.contains(move(t))).toList();
         }
@@ -183,11 +254,7 @@ final class FinalBalances {
             List<Cited> cited = new ArrayList<>();
             cited.add(Cited.symptom(read, "shows balances that the transfers do not explain"));
             shown.forEach(t -> cited.add(Cited.context(t.operation(), "was sent " + t.attempts() + " times")));
-            return Witness.of(
-                    "the final balances of " + count(off.size(), "account") + " do not match the transfers: a transfer"
-                            + " was applied twice, was lost, or took effect although it failed",
-                    story,
-                    cited.toArray(Cited[]::new));
+            return Witness.of(mismatch(), story, cited.toArray(Cited[]::new));
         }
 
         private String difference(int account) {

@@ -16,7 +16,7 @@ public record Finding(String checker, Verdict verdict, Map<String, Object> detai
 
     /**
      * The key of a list of short phrases that name what a valid verdict does not cover. Each completes "not checked:", and
-     * says how the user could have it checked, as in {@code duplicates (--option duplicates=allowed)}.
+     * says how the user could have it checked, as in {@code duplicates (--option duplicates=no)}.
      */
     public static final String NOT_CHECKED = "not checked";
 

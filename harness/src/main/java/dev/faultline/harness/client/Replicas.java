@@ -5,6 +5,7 @@ import dev.faultline.checkers.collections.ReplicaChecker.View;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +97,18 @@ public record Replicas(View view, Demand demand, boolean readsAgain) {
     public static Map<String, String> defaults(SystemUnderTest system, Options options) {
         Demand demand = Demand.of(system, options);
         return Map.of(FINAL_READS, (demand == Demand.EVERY ? Demand.ANY : demand).word());
+    }
+
+    /** What the comparison that these options choose leaves unchecked, for {@link Workload#notChecked}. */
+    public static List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>();
+        if (Demand.ANY.word().equals(options.all().get(FINAL_READS))) {
+            gaps.add("that replicas must agree in the end (--option final-reads=agree)");
+        }
+        if ("no".equals(options.all().get(READ_REPLICAS.name()))) {
+            gaps.add("the final state of every replica (--option read-replicas=yes)");
+        }
+        return gaps;
     }
 
     /** The {@link View} of workloads whose {@code read} returns {@code [key value]}, or one value without a key. */

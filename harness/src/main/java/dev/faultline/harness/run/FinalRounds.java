@@ -1,6 +1,9 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.collections.ReplicaChecker.View;
+import dev.faultline.harness.client.Replicas;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
+import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
@@ -11,11 +14,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The final operations of a workload, repeated until the nodes return the same values. A round begins after the previous one has ended, so
+ * The final operations of a workload, repeated until the nodes return the same values, and values that the workload
+ * {@linkplain ExpectsFinalState expects}. A round begins after the previous one has ended, so
  * that a checker can order their reads. The pauses double from one second, which keeps the history small, and the last round begins when
  * the time is over.
  *
@@ -39,7 +46,7 @@ record FinalRounds(
     /** A cluster may pass its readiness check a few seconds before it serves. These rounds span 15 s. */
     private static final int REFUSED_ROUNDS_MAX = 5;
 
-    record Plan(Generator operations, View view, int nodes) {}
+    record Plan(Generator operations, View view, int nodes, Predicate<@Nullable Object> unexpected) {}
 
     record Answer(
             int round,
@@ -50,10 +57,54 @@ record FinalRounds(
 
     private record Replica(Object key, int node) {}
 
-    static Generator of(Generator operations, View view, int nodes, Duration time) {
-        Plan plan = new Plan(operations, view, nodes);
-        return context ->
-                new FinalRounds(plan, 0, context.now() + time.toNanos(), false, false, operations, null).next(context);
+    /**
+     * A whole run, which ends with the final operations of its workload.
+     *
+     * @param run builds the run from its last phase
+     */
+    static Generator ending(Test test, UnaryOperator<Generator> run) {
+        Optional<Expectation> expected = test.workload() instanceof ExpectsFinalState expects
+                ? expects.expectation(test.options())
+                : Optional.empty();
+        return expected.isEmpty()
+                ? run.apply(of(test, value -> false))
+                : new Expecting(run.apply(Generators.then()), expected.get(), test);
+    }
+
+    /** Follows the operations before the final ones, which the last phase of a run would not be told of. */
+    private record Expecting(Generator before, Expectation expected, Test test) implements Generator {
+        @Override
+        public Next next(Context context) {
+            Next next = before.next(context);
+            if (!(next instanceof Next.Done)) {
+                return next.within(rest -> new Expecting(rest, expected, test));
+            }
+            return context.free().equals(context.all())
+                    ? Generators.onClients(of(test, expected::isUnmetBy)).next(context)
+                    : Next.awaitingCompletion(this);
+        }
+
+        @Override
+        public Generator completed(Context context, Invocation invocation, Completion completion) {
+            return new Expecting(
+                    before.completed(context, invocation, completion), expected.after(invocation, completion), test);
+        }
+    }
+
+    /** @param unexpected whether a value that was read is a reason to read again */
+    static Generator of(Test test, Predicate<@Nullable Object> unexpected) {
+        Generator round = test.workload().finalOperations(test.clientShape(), test.options());
+        return test.workload()
+                .replicas(test.options())
+                .filter(Replicas::readsAgain)
+                .map(replicas -> of(
+                        new Plan(round, replicas.view(), test.clientShape().nodes(), unexpected), test.recoveryTime()))
+                .orElse(round);
+    }
+
+    static Generator of(Plan plan, Duration time) {
+        return context -> new FinalRounds(plan, 0, context.now() + time.toNanos(), false, false, plan.operations, null)
+                .next(context);
     }
 
     @Override
@@ -66,7 +117,7 @@ record FinalRounds(
             return Next.awaitingCompletion(this);
         }
         boolean notServing = refused && answers == null && round + 1 < REFUSED_ROUNDS_MAX;
-        if (last || !(notServing || differ())) {
+        if (last || !(notServing || areUnsettled())) {
             return Next.DONE;
         }
         long left = Math.max(0, endNanos - context.now());
@@ -76,7 +127,7 @@ record FinalRounds(
     }
 
     /** For each key, a node counts with its answers of the latest round in which it gave any. */
-    private boolean differ() {
+    private boolean areUnsettled() {
         Map<Replica, Integer> latest = new HashMap<>();
         Map<Object, Set<@Nullable Object>> values = new HashMap<>();
         for (Answer answer = answers; answer != null; answer = answer.before) {
@@ -89,7 +140,8 @@ record FinalRounds(
                 }
             }
         }
-        return values.values().stream().anyMatch(distinct -> distinct.size() > 1);
+        return values.values().stream()
+                .anyMatch(distinct -> distinct.size() > 1 || distinct.stream().anyMatch(plan.unexpected));
     }
 
     @Override

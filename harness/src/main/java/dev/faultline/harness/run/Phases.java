@@ -8,7 +8,6 @@ import static dev.faultline.harness.generator.Generators.phases;
 import static dev.faultline.harness.generator.Generators.sleep;
 import static dev.faultline.harness.generator.Generators.together;
 
-import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Operation;
@@ -33,27 +32,19 @@ final class Phases {
     static Generator of(Test test, Load load, FaultProcess faults) {
         Duration limit = test.shape().timeLimit();
         Generator operations = load.operations();
-        return of(
-                test.plan().wantsAll() ? operations : faults.limit(operations, limit),
-                test.plan(),
-                faults::operations,
-                limit,
-                finalOperations(test));
+        return FinalRounds.ending(
+                test,
+                last -> of(
+                        test.plan().wantsAll() ? operations : faults.limit(operations, limit),
+                        test.plan(),
+                        faults::operations,
+                        limit,
+                        last));
     }
 
     /** What follows the load. */
     static Generator ending(Test test) {
-        return phases(onFaults(once(new Operation(RECOVER, null))), onClients(finalOperations(test)));
-    }
-
-    private static Generator finalOperations(Test test) {
-        Generator round = test.workload().finalOperations(test.clientShape(), test.options());
-        return test.workload()
-                .replicas(test.options())
-                .filter(Replicas::readsAgain)
-                .map(replicas -> FinalRounds.of(
-                        round, replicas.view(), test.clientShape().nodes(), test.recoveryTime()))
-                .orElse(round);
+        return phases(onFaults(once(new Operation(RECOVER, null))), onClients(FinalRounds.of(test, value -> false)));
     }
 
     static Generator of(Generator load, FaultPlan plan, Duration limit, Generator finalOperations) {

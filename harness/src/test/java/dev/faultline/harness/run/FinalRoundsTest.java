@@ -28,7 +28,9 @@ class FinalRoundsTest {
                     return answer.apply(read.thread(), second);
                 })
                 .run(onClients(FinalRounds.of(
-                        eachThread(once(Operation.of("read"))), Replicas::keyed, 2, Duration.ofSeconds(10))));
+                        new FinalRounds.Plan(
+                                eachThread(once(Operation.of("read"))), Replicas::keyed, 2, "stale"::equals),
+                        Duration.ofSeconds(10))));
         List<Long> rounds = seconds.stream().distinct().toList();
         assertThat(seconds).hasSize(4 * rounds.size());
         return rounds;
@@ -62,6 +64,13 @@ class FinalRoundsTest {
         assertThat(rounds((thread, second) -> second > 2 ? Completion.ok(1) : REFUSED))
                 .containsExactly(0L, 1L, 3L);
         assertThat(rounds((thread, second) -> REFUSED)).containsExactly(0L, 1L, 3L, 7L, 10L);
+    }
+
+    @Test
+    void nodes_that_agree_on_an_unexpected_value_are_read_until_it_changes_or_the_time_is_over() {
+        assertThat(rounds((thread, second) -> Completion.ok(second > 2 ? "fresh" : "stale")))
+                .containsExactly(0L, 1L, 3L);
+        assertThat(rounds((thread, second) -> Completion.ok("stale"))).containsExactly(0L, 1L, 3L, 7L, 10L);
     }
 
     @Test

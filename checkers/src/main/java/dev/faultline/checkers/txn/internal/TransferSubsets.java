@@ -22,6 +22,9 @@ import java.util.TreeSet;
  * remembers the states that it has already tried.
  */
 public final class TransferSubsets {
+    /** The budget of a search that every run makes. It takes a fraction of a second. */
+    public static final long QUICK_STEPS = 2_000_000;
+
     /** Storing a state costs this many extra steps, so that the budget also limits memory. */
     private static final int STEPS_PER_STATE = 50;
 

@@ -10,12 +10,14 @@ import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.txn.BankChecker;
+import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ChecksRestores;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Turn;
@@ -24,10 +26,12 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
 import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +47,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Transfers between two accounts and reads of all accounts, each in one transaction. A transfer reads both balances,
  * computes the new ones in the client and writes them, so concurrent transfers on one account must not overwrite each
- * other. No transfer overdraws an account. Every read must therefore show the initial total.
+ * other. No transfer overdraws an account. Every read must therefore show the initial total, and the final balances must match
+ * the transfers.
  */
-public final class Bank implements Workload<Accounts>, ChecksRestores {
+public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFinalState {
     private static final int AMOUNT_MAX = 5;
     private static final Operation READ = Operation.of("read");
     private static final Keyword FROM = Keyword.of("from");
@@ -55,6 +60,11 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     private static final Operation RUNNING = Operation.of("running");
     private static final String SAGAS = "sagas";
     private static final String FINAL_BALANCES = "final-balances";
+    private static final String AUTO = "auto";
+    private static final Option BALANCE = Option.number("balance", "the initial balance of each account", 10, 1);
+
+    /** The name of {@link #BALANCE} on a system whose own option {@code balance} is not a number. */
+    private static final String OPENING_BALANCE = "opening-balance";
 
     /** A resent transfer that is rejected for lack of funds stays unknown, and unknown transfers hide doubled ones. */
     private static final String AMPLE_BALANCE = "10000";
@@ -69,12 +79,14 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
         return Replicas.options(
                 Option.number(
                         "accounts", "the number of accounts; fewer accounts mean more conflicting transfers", 8, 2),
-                Option.number("balance", "the initial balance of each account", 10, 1),
+                BALANCE,
                 Option.oneOf(
                         FINAL_BALANCES,
-                        "yes: the final balances must show that each transfer was applied once, or at most once if its"
-                                + " outcome is unknown, and balance defaults to " + AMPLE_BALANCE
+                        "whether the final balances must match the transfers; auto: where that can be decided, and a"
+                                + " mismatch is UNKNOWN unless final-reads=linearizable; yes: a mismatch is INVALID, no decision"
+                                + " is UNKNOWN, and balance defaults to " + AMPLE_BALANCE
                                 + "; the default is yes with resend=yes",
+                        AUTO,
                         "no",
                         "yes"),
                 KeyDistribution.OPTION,
@@ -90,7 +102,22 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     @Override
     public List<Option> options(SystemUnderTest system) {
         List<Option> storage = system instanceof Transactions.Offered offered ? offered.storageOptions() : List.of();
-        return Stream.concat(options().stream(), storage.stream()).toList();
+        Option balance = Option.number(
+                balanceOption(system), BALANCE.meaning(), Long.parseLong(BALANCE.preset()), BALANCE.least());
+        return Stream.concat(
+                        options().stream().map(option -> option.equals(BALANCE) ? balance : option), storage.stream())
+                .toList();
+    }
+
+    private static String balanceOption(SystemUnderTest system) {
+        boolean taken = system.options().stream()
+                .anyMatch(option ->
+                        option.name().equals(BALANCE.name()) && !option.preset().matches("\\d+"));
+        return taken ? OPENING_BALANCE : BALANCE.name();
+    }
+
+    private static long balance(Options options) {
+        return options.number(options.all().containsKey(OPENING_BALANCE) ? OPENING_BALANCE : BALANCE.name());
     }
 
     @Override
@@ -102,8 +129,8 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
         if (transfersBySaga(system, options)) {
             defaults.put(SAGAS, "yes");
         }
-        if (checksFinalBalances(options.withDefaults(defaults))) {
-            defaults.put("balance", AMPLE_BALANCE);
+        if (finalBalances(options.withDefaults(defaults)).equals("yes")) {
+            defaults.put(balanceOption(system), AMPLE_BALANCE);
         }
         return defaults;
     }
@@ -116,8 +143,20 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
         return "yes".equals(options.all().get(SAGAS));
     }
 
-    private static boolean checksFinalBalances(Options options) {
-        return "yes".equals(options.all().get(FINAL_BALANCES));
+    private static String finalBalances(Options options) {
+        return options.all().getOrDefault(FINAL_BALANCES, AUTO);
+    }
+
+    private static boolean readsAreFresh(Options options) {
+        return Replicas.Demand.of(options) == Replicas.Demand.LINEARIZABLE;
+    }
+
+    /** Only reads that may be stale are worth repeating. */
+    @Override
+    public Optional<Expectation> expectation(Options options) {
+        return finalBalances(options).equals(AUTO) && !readsAreFresh(options) && !OldReplay.is(options)
+                ? Optional.of(Ledger.opening(Math.toIntExact(options.number("accounts")), balance(options)))
+                : Optional.empty();
     }
 
     @Override
@@ -146,7 +185,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
                 ((Transactions.Offered) system).transactions(node, options, timeout),
                 transfersBySaga(system, options) ? ((Sagas.Offered) system).sagas(node, options, timeout) : null,
                 options.number("accounts"),
-                options.number("balance"));
+                balance(options));
     }
 
     @Override
@@ -158,8 +197,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
     @Override
     public List<Operation> preparation(Options options) {
         Map<Long, Long> balances = new TreeMap<>();
-        LongStream.range(0, options.number("accounts"))
-                .forEach(account -> balances.put(account, options.number("balance")));
+        LongStream.range(0, options.number("accounts")).forEach(account -> balances.put(account, balance(options)));
         return List.of(new Operation("open", balances));
     }
 
@@ -211,13 +249,21 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
             case "read" -> Completion.ok(accounts.read());
             case "running" -> Completion.ok(accounts.running());
             case "transfer" -> {
-                Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(invocation.value());
-                yield accounts.transfer(number(transfer, FROM), number(transfer, TO), number(transfer, AMOUNT))
-                        ? Completion.ok(transfer)
-                        : Completion.fail(transfer, TOO_LITTLE);
+                Move move = move(invocation);
+                yield accounts.transfer(move.from(), move.to(), move.amount())
+                        ? Completion.ok(invocation.value())
+                        : Completion.fail(invocation.value(), TOO_LITTLE);
             }
             default -> throw new IllegalArgumentException("no function " + invocation.function());
         };
+    }
+
+    static Move move(Invocation invocation) {
+        Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(invocation.value());
+        return new Move(
+                Math.toIntExact(number(transfer, FROM)),
+                Math.toIntExact(number(transfer, TO)),
+                number(transfer, AMOUNT));
     }
 
     private static long number(Map<?, ?> transfer, Keyword key) {
@@ -253,13 +299,23 @@ public final class Bank implements Workload<Accounts>, ChecksRestores {
 
     @Override
     public RestoreChecker restoreChecker(Options options) {
-        return RestoreChecker.ofBank(Math.toIntExact(options.number("accounts")), options.number("balance"));
+        return RestoreChecker.ofBank(Math.toIntExact(options.number("accounts")), balance(options));
     }
 
     @Override
     public Checker checker(Options options) {
-        return new BankChecker(options.number("accounts"), options.number("balance"))
-                .finalBalances(checksFinalBalances(options))
-                .sagas(checksSagas(options));
+        BankChecker bank = new BankChecker(options.number("accounts"), balance(options)).sagas(checksSagas(options));
+        return finalBalances(options).equals(AUTO)
+                ? bank.finalBalancesWherePossible(readsAreFresh(options))
+                : bank.finalBalances(finalBalances(options).equals("yes"));
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>(Replicas.notChecked(options));
+        if (finalBalances(options).equals("no")) {
+            gaps.add("lost or doubled transfers (--option final-balances=auto)");
+        }
+        return gaps;
     }
 }

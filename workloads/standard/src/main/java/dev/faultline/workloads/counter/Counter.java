@@ -8,6 +8,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.collections.CounterBoundsChecker;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Counters;
@@ -23,6 +24,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.register.Register;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -178,8 +180,24 @@ public final class Counter implements Workload<Counters> {
 
     @Override
     public Checker checker(Options options) {
-        return withinBounds(options)
-                ? new CounterBoundsChecker()
-                : Linearizability.of(new dev.faultline.checkers.model.Counter()).perKey();
+        boolean bounds = withinBounds(options);
+        return ExtendedChecker.needing(
+                bounds
+                        ? new CounterBoundsChecker()
+                        : Linearizability.of(new dev.faultline.checkers.model.Counter())
+                                .perKey(),
+                call -> call.function().equals("read")
+                        && (bounds ? call : call.withoutKey()).result() instanceof Long sum
+                        && sum != 0,
+                "no read returned more than 0");
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>(Replicas.notChecked(options));
+        if (withinBounds(options)) {
+            gaps.add("the order of reads (--option consistency=linearizable)");
+        }
+        return gaps;
     }
 }

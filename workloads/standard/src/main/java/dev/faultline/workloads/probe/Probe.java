@@ -5,6 +5,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
@@ -13,6 +14,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.FinalCheck;
+import java.util.List;
 import java.util.Set;
 
 /** Clients repeat one harmless request. The run measures availability and latency, and checks no data. */
@@ -55,6 +57,11 @@ public final class Probe implements Workload<Service> {
         return new AnySuccess();
     }
 
+    @Override
+    public List<String> notChecked(Options options) {
+        return List.of("stored data (choose a --workload that writes)");
+    }
+
     private record AnySuccess() implements Checker {
         @Override
         public String name() {
@@ -68,7 +75,9 @@ public final class Probe implements Workload<Service> {
 
         @Override
         public Verdict check(History history) {
-            return history.ok(PROBE).isEmpty() ? Verdict.unknown("no probe succeeded") : Verdict.valid();
+            return history.ok(PROBE).isEmpty()
+                    ? Unknown.Kind.NOTHING_TESTED.because("no probe succeeded")
+                    : Verdict.valid();
         }
     }
 }

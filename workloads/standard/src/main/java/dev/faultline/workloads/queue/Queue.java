@@ -8,6 +8,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.untilOk;
 
 import dev.faultline.checkers.collections.TotalQueueChecker;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.FifoQueue;
 import dev.faultline.checkers.verdict.Checker;
@@ -164,6 +165,10 @@ public final class Queue implements Workload<Queues> {
     public Checker checker(Options options) {
         return deliversAgain(options)
                 ? new TotalQueueChecker().keepsUntilTold()
-                : Linearizability.of(new FifoQueue()).perKey();
+                : ExtendedChecker.needing(
+                        Linearizability.of(new FifoQueue()).perKey(),
+                        call -> call.function().equals("dequeue")
+                                && call.withoutKey().result() != null,
+                        "no dequeue returned a value");
     }
 }

@@ -8,6 +8,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.reserve;
 
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -26,6 +27,7 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,13 +43,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Clients work on independent registers, one after another. On every node, one process reads, writes and does
- * compare-and-set. Another only reads, and so keeps observing a node that is partitioned away. Written values are
- * unique within a key. A compare-and-set expects the value that its process saw last, so that many succeed.
+ * compare-and-set. Another only reads, and so keeps observing a node that is partitioned away. With a single node, up
+ * to ten clients share a key, and at least two of them write. Written values are unique within a key. A compare-and-set
+ * expects the value that its process saw last, so it must be refused if another process has written since.
  */
 public final class Register implements Workload<Registers> {
     private static final Operation READ = new Operation("read", null);
     private static final String CAS = "cas";
-    private static final String MISMATCH = "it held another value";
+    static final String MISMATCH = "it held another value";
     private static final Option OPS_PER_KEY = Option.number(
             "ops-per-key", "the number of operations on one key before clients move to the next", 1500, 1);
     private static final String WITH_CAS = "whether clients use compare-and-set as well as reads and writes";
@@ -56,6 +59,7 @@ public final class Register implements Workload<Registers> {
     private static final int EXERCISED_KEYS_FROM = 2_000_000_000;
 
     private static final int FINAL_KEYS_MAX = 100;
+    private static final int CLIENTS_PER_KEY_MAX = 10;
 
     /** The intervals between operations are random, so a run may make a few more than its rate says. */
     private static final double RATE_MARGIN = 1.1;
@@ -152,7 +156,20 @@ public final class Register implements Workload<Registers> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        return onKeys(group(shape.nodes()), shape.nodes(), options);
+        int group = clientsPerKey(shape, options);
+        return onKeys(group, OldReplay.is(options) ? shape.nodes() : Math.max(2, group / 2), options);
+    }
+
+    /** With a single node, the largest group that divides the clients evenly, because more writers meet more often. */
+    private int clientsPerKey(Shape shape, Options options) {
+        if (shape.nodes() > 1 || OldReplay.is(options)) {
+            return group(shape.nodes());
+        }
+        int group = CLIENTS_PER_KEY_MAX;
+        while (group > 2 && shape.clients() % group != 0) {
+            group -= 2;
+        }
+        return group;
     }
 
     /**
@@ -167,14 +184,14 @@ public final class Register implements Workload<Registers> {
         Generator writes = repeat(turn ->
                 new Operation("write", deletes && turn.dice().below(WRITES_PER_DELETION) == 0 ? null : turn.ordinal()));
         Generator all = withCas(options) ? mix(reads, writes, repeat(Register::compareAndSet)) : mix(reads, writes);
-        return concurrentKeys(
-                group, Long::toString, key -> limit(options.number("ops-per-key"), reserve(writers, all, reads)));
+        Generator onKey = OldReplay.is(options) ? reserve(writers, all, reads) : SecondWriter.of(writers, all, reads);
+        return concurrentKeys(group, Long::toString, key -> limit(options.number("ops-per-key"), onKey));
     }
 
     /** Every client reads the keys of its group. This happens long after the last writes, so all reads must agree. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return readKeys(group(shape.nodes()), shape, options);
+        return readKeys(clientsPerKey(shape, options), shape, options);
     }
 
     /**
@@ -267,9 +284,30 @@ public final class Register implements Workload<Registers> {
 
     @Override
     public Checker checker(Options options) {
-        return options.get(CONSISTENCY.name()).equals(Regularity.NAME)
-                ? Regularity.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE)
-                : linearizability();
+        ExtendedChecker checker = ExtendedChecker.needing(
+                isRegular(options)
+                        ? Regularity.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE)
+                        : linearizability(),
+                call -> call.function().equals(CAS)
+                        || (call.function().equals("read") && call.withoutKey().result() != null),
+                "no read returned a value");
+        return isRegular(options) ? checker : checker.then(Refusals::check);
+    }
+
+    private static boolean isRegular(Options options) {
+        return options.get(CONSISTENCY.name()).equals(Regularity.NAME);
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>(Replicas.notChecked(options));
+        if (!withCas(options)) {
+            gaps.add("compare-and-set (cas=no)");
+        }
+        if (isRegular(options)) {
+            gaps.add("the order of reads (--option consistency=linearizable)");
+        }
+        return gaps;
     }
 
     /** The linearizability check of these registers, which other workloads that use registers share. */

@@ -28,6 +28,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 
 /**
  * Every client adds unique elements. Once the cluster has recovered, the clients read the whole set, which must
- * contain every acknowledged element. This identifies each lost write, whereas a register shows only the last one.
+ * contain every acknowledged element once. This identifies each lost write, whereas a register shows only the last one.
  */
 public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
     private static final Option FINAL_READS = Option.oneOf(
@@ -49,6 +50,12 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
                     + " acknowledged before it; linearizable: as every, and each read must also contain all elements"
                     + " that earlier reads returned. The default depends on the system's guarantees",
             Stream.of(Demand.values()).map(Demand::word).toArray(String[]::new));
+
+    static final Option DUPLICATES = Option.oneOf(
+            "duplicates",
+            "whether a read may contain an element twice, as it does if an add was applied twice",
+            "no",
+            "yes");
 
     private static final int ATTEMPTS = 5;
     private static final Duration ATTEMPTS_APART = Duration.ofSeconds(1);
@@ -65,7 +72,25 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
 
     @Override
     public List<Option> options() {
-        return List.of(FINAL_READS, Replicas.READ_REPLICAS);
+        return List.of(FINAL_READS, Replicas.READ_REPLICAS, DUPLICATES);
+    }
+
+    @Override
+    public List<Option> options(SystemUnderTest system) {
+        return on(system, options());
+    }
+
+    /** A system that declares the option {@code duplicates} itself decides its default. */
+    static List<Option> on(SystemUnderTest system, List<Option> options) {
+        boolean declared =
+                system.options().stream().anyMatch(option -> option.name().equals(DUPLICATES.name()));
+        return options.stream()
+                .filter(option -> !(declared && option.equals(DUPLICATES)))
+                .toList();
+    }
+
+    static boolean allowsDuplicates(Options options) {
+        return "yes".equals(options.all().get(DUPLICATES.name()));
     }
 
     /** By default, the workload checks only what the system guarantees. */
@@ -175,15 +200,29 @@ public final class GrowOnlySet implements Workload<Sets>, ChecksRestores {
 
     @Override
     public RestoreChecker restoreChecker(Options options) {
-        return RestoreChecker.ofSet();
+        return allowsDuplicates(options) ? RestoreChecker.ofSet() : RestoreChecker.ofSetWithoutDuplicates();
     }
 
     @Override
     public Checker checker(Options options) {
+        SetChecker set = setChecker(options);
         return switch (Demand.of(options)) {
-            case ANY, AGREE -> new SetChecker().inSomeLastRead();
-            case EVERY -> new SetChecker().freshReads();
-            case LINEARIZABLE -> new SetChecker().linearizableReads();
+            case ANY, AGREE -> set.inSomeLastRead();
+            case EVERY -> set.freshReads();
+            case LINEARIZABLE -> set.linearizableReads();
         };
+    }
+
+    static SetChecker setChecker(Options options) {
+        return allowsDuplicates(options) ? new SetChecker() : new SetChecker().withoutDuplicates();
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>(Replicas.notChecked(options));
+        if (allowsDuplicates(options)) {
+            gaps.add("duplicates (--option duplicates=no)");
+        }
+        return gaps;
     }
 }

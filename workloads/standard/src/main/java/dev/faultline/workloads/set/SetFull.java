@@ -3,7 +3,6 @@ package dev.faultline.workloads.set;
 import static dev.faultline.harness.generator.Generators.mix;
 import static dev.faultline.harness.generator.Generators.repeat;
 
-import dev.faultline.checkers.collections.SetChecker;
 import dev.faultline.checkers.collections.SetFullChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.verdict.Checker;
@@ -22,6 +21,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,12 +46,19 @@ public final class SetFull implements Workload<Sets>, ChecksRestores {
 
     @Override
     public List<Option> options() {
-        return Replicas.options(Option.oneOf(
-                READS_ARE,
-                "fresh: each read must contain every element that was acknowledged or read before it"
-                        + " began; late: it is enough that one node's final read contains the element",
-                "fresh",
-                "late"));
+        return Replicas.options(
+                Option.oneOf(
+                        READS_ARE,
+                        "fresh: each read must contain every element that was acknowledged or read before it"
+                                + " began; late: it is enough that one node's final read contains the element",
+                        "fresh",
+                        "late"),
+                GrowOnlySet.DUPLICATES);
+    }
+
+    @Override
+    public List<Option> options(SystemUnderTest system) {
+        return GrowOnlySet.on(system, options());
     }
 
     /** Reads that may be stale are not checked for linearizability, whatever the system guarantees. */
@@ -115,12 +122,25 @@ public final class SetFull implements Workload<Sets>, ChecksRestores {
 
     @Override
     public RestoreChecker restoreChecker(Options options) {
-        return isLate(options) ? RestoreChecker.ofSet() : RestoreChecker.ofSetWithoutDuplicates();
+        return set.restoreChecker(options);
     }
 
     @Override
     public Checker checker(Options options) {
-        // Whoever may read late has lost something only if it is missing in the end.
-        return isLate(options) ? new SetChecker().inSomeLastRead() : new SetFullChecker().freshReads();
+        if (isLate(options)) {
+            // Whoever may read late has lost something only if it is missing in the end.
+            return GrowOnlySet.setChecker(options).inSomeLastRead();
+        }
+        SetFullChecker fresh = new SetFullChecker().freshReads();
+        return GrowOnlySet.allowsDuplicates(options) ? fresh.allowingDuplicates() : fresh;
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        List<String> gaps = new ArrayList<>(set.notChecked(options));
+        if (isLate(options)) {
+            gaps.add("stale reads (--option reads-are=fresh)");
+        }
+        return gaps;
     }
 }

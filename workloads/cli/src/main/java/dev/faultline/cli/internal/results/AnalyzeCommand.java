@@ -4,6 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -18,9 +19,12 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.workloads.bank.Bank;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,6 +41,7 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true)
 public final class AnalyzeCommand implements Callable<Integer> {
+    private static final String FINAL_BALANCES = "final-balances";
 
     @Parameters(
             arity = "0..1",
@@ -66,13 +71,36 @@ public final class AnalyzeCommand implements Callable<Integer> {
                 ? RecordedSystem.of(test)
                 : Words.lookUp("test.json, system", "system", test.system(), known.systems());
         Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
-        Options options = Options.resolve(
-                Routing.withOptionsOf(system, workload, test.options().keySet()), test.options());
+        Options options = options(test, system, workload);
         Clock clock = Clock.system();
         VerdictRecord verdict = new Judge(system, workload, options, clock).judge(folder);
         folder.keptIn(test.system() + "-" + test.workload()).ifPresent(kept -> Index.refresh(kept, clock.wall()));
         Telling.verdict(new Console(System.out), folder, verdict);
         return ExitCode.of(verdict.verdict());
+    }
+
+    /** The stored options, and the system's defaults for options that did not exist yet when the run was stored. */
+    private static Options options(TestRecord test, SystemUnderTest system, Workload<?> workload) {
+        Options stored = Options.resolve(
+                Routing.withOptionsOf(system, workload, test.options().keySet()), test.options());
+        Map<String, String> defaults = new HashMap<>(workload.defaults(system, stored));
+        // A run without this option did not give its replicas time to agree.
+        defaults.remove(Replicas.FINAL_READS);
+        Options options = stored.withDefaults(defaults);
+        if (!(workload instanceof Bank) || !hasOldFinalBalances(test)) {
+            return options;
+        }
+        // Such a run did not repeat final reads that mismatched, so a mismatch counts only if reads are fresh.
+        return options.with(
+                FINAL_BALANCES, Replicas.Demand.of(options) == Replicas.Demand.LINEARIZABLE ? "auto" : "no");
+    }
+
+    /** Whether the final balances went unchecked only because that was the default until release 0.3. */
+    private static boolean hasOldFinalBalances(TestRecord test) {
+        String value = test.options().get(FINAL_BALANCES);
+        boolean listsItsOptions = test.command().contains(" --workload ");
+        return value == null
+                || (value.equals("no") && listsItsOptions && !test.command().contains(FINAL_BALANCES + "=no"));
     }
 
     /** The folder itself, not a link that points at another one tomorrow. */

@@ -1,0 +1,52 @@
+package dev.faultline.checkers.collections;
+
+import dev.faultline.checkers.history.Edn;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the elements that one read of a set contains more than once. */
+final class Duplicates {
+    static final String ADVICE = "if this system may return an element twice, pass --option duplicates=yes";
+
+    private Duplicates() {}
+
+    /** The counterexample for the first of these successful reads that has duplicates. */
+    static Optional<Witness> in(List<Operation> reads) {
+        for (Operation read : reads) {
+            Set<@Nullable Object> seen = new HashSet<>();
+            Set<@Nullable Object> repeated = new LinkedHashSet<>();
+            for (Object element : SetChecker.elements(read)) {
+                if (!seen.add(element)) {
+                    repeated.add(element);
+                }
+            }
+            if (!repeated.isEmpty()) {
+                return Optional.of(witness(read, new ArrayList<>(repeated), seen.size()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Witness witness(Operation read, List<@Nullable Object> repeated, int distinct) {
+        return new Tale(
+                "one read contains " + Words.count(repeated.size(), "element", "elements") + " more than once: "
+                        + Ranges.of(repeated),
+                List.of(
+                        Words.who(read) + " read "
+                                + Words.count(SetChecker.elements(read).size(), "element", "elements")
+                                + Words.at(" at ", read.completedAt()) + ", but only " + Words.count(distinct)
+                                + " distinct",
+                        ADVICE),
+                List.of(Cited.symptom(read, "contains " + Edn.print(repeated.get(0)) + " more than once")),
+                Map.of("duplicated", repeated.stream().map(Edn::print).toList()));
+    }
+}

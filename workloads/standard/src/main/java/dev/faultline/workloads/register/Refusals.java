@@ -1,0 +1,185 @@
+package dev.faultline.workloads.register;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the refused compare-and-sets of a linearizable history. The search leaves them out, since they change nothing,
+ * which keeps it fast.
+ *
+ * <p>A refusal is wrong if the register certainly held the expected value from the invocation to the completion. Values
+ * are unique within a key, so a value that was replaced never returns. It was therefore held throughout if an operation
+ * that saw or wrote it had ended before the invocation, and either another one saw it after the completion, or no other
+ * write can have taken effect in between. This misses refusals that are wrong only in combination with each other. The
+ * time is O(n log n).
+ */
+final class Refusals {
+    private static final Set<String> FUNCTIONS = Set.of("read", "write", "cas");
+
+    /** The successful operations that saw or wrote a value: the one that ended first, and the one that began last. */
+    private record Held(Operation first, Operation last) {
+        Held and(Held other) {
+            return new Held(
+                    other.first.completedRank() < first.completedRank() ? other.first : first,
+                    other.last.invokedRank() > last.invokedRank() ? other.last : last);
+        }
+    }
+
+    private final Map<@Nullable Object, Held> held = new HashMap<>();
+    private final Map<@Nullable Object, Integer> timesWritten = new HashMap<>();
+    private final List<Operation> refused = new ArrayList<>();
+
+    /** By the rank of a write's invocation: the two writes that end last among those invoked so far, the last first. */
+    private final NavigableMap<Integer, List<Operation>> endingLast = new TreeMap<>(Map.of(-1, List.of()));
+
+    /** The ranks by which the successful writes so far had ended: all of them, and the compare-and-sets. */
+    private int writesEnd = -1;
+
+    private int casEnd = -1;
+    private boolean sawCas;
+    private boolean sawRace;
+
+    private Refusals() {}
+
+    /** Adds the result of this check to the valid finding of the linearizability check. */
+    static Finding check(History history, Finding found) {
+        Map<@Nullable Object, Refusals> byKey = new LinkedHashMap<>();
+        for (Operation call : history.operations()) {
+            if (FUNCTIONS.contains(call.function()) && call.argument() instanceof List<?> keyed && keyed.size() == 2) {
+                byKey.computeIfAbsent(keyed.get(0), key -> new Refusals()).add(call);
+            }
+        }
+        Collection<Refusals> keys = byKey.values();
+        Optional<Witness> wrong = keys.stream()
+                .flatMap(key -> key.refused.stream().flatMap(cas -> key.violation(cas).stream()))
+                .findFirst();
+        if (wrong.isPresent()) {
+            return new Finding(found.checker(), Verdict.invalid(wrong.get()), found.details());
+        }
+        Map<String, Object> details = new LinkedHashMap<>(found.details());
+        if (keys.stream().anyMatch(key -> key.sawCas)) {
+            if (keys.stream().allMatch(key -> key.refused.isEmpty())) {
+                details.put(
+                        Finding.NOT_CHECKED,
+                        List.of("refusals (no compare-and-set failed with the error \"" + Register.MISMATCH + "\")"));
+            } else if (keys.stream().noneMatch(key -> key.sawRace)) {
+                details.put(
+                        Finding.NOT_CHECKED,
+                        List.of("races (no compare-and-set overlapped another write; raise --rate)"));
+            }
+        }
+        return new Finding(found.checker(), found.verdict(), details);
+    }
+
+    /** Operations come in the order of their invocations. */
+    private void add(Operation call) {
+        boolean isCas = isCas(call);
+        sawCas |= isCas;
+        if (call.outcome() == Outcome.FAIL) {
+            if (isCas && Register.MISMATCH.equals(call.error())) {
+                refused.add(call);
+                sawRace |= writesEnd > call.invokedRank();
+            }
+            return;
+        }
+        if (!call.function().equals("read")) {
+            addWrite(call);
+        }
+        if (call.isOk()) {
+            held.merge(value(call), new Held(call, call), Held::and);
+            if (isCas) {
+                held.merge(expected(call), new Held(call, call), Held::and);
+            }
+        }
+    }
+
+    private void addWrite(Operation write) {
+        timesWritten.merge(value(write), 1, Integer::sum);
+        List<Operation> earlier = endingLast.lastEntry().getValue();
+        if (write.isOk()) {
+            sawRace |= (isCas(write) ? writesEnd : casEnd) > write.invokedRank();
+            writesEnd = Math.max(writesEnd, write.completedRank());
+            casEnd = isCas(write) ? Math.max(casEnd, write.completedRank()) : casEnd;
+        }
+        endingLast.put(
+                write.invokedRank(),
+                Stream.concat(earlier.stream(), Stream.of(write))
+                        .sorted(Comparator.comparingInt(Operation::completedRank)
+                                .reversed())
+                        .limit(2)
+                        .toList());
+    }
+
+    private Optional<Witness> violation(Operation cas) {
+        Object value = expected(cas);
+        Held proof = held.get(value);
+        if (proof == null
+                || value == null
+                || timesWritten.getOrDefault(value, 0) != 1
+                || proof.first.completedRank() > cas.invokedRank()) {
+            return Optional.empty();
+        }
+        boolean seenLater = proof.last.invokedRank() > cas.completedRank();
+        boolean mayBeReplaced = Objects.requireNonNull(endingLast.floorEntry(cas.completedRank())).getValue().stream()
+                .anyMatch(write -> !value.equals(value(write)) && write.completedRank() > proof.last.invokedRank());
+        if (!seenLater && mayBeReplaced) {
+            return Optional.empty();
+        }
+        List<Cited> cited = new ArrayList<>();
+        cited.add(Cited.context(proof.first, "shows that the register held " + value + " before"));
+        cited.add(Cited.culprit(cas, "expected " + value + ", and was refused"));
+        if (seenLater) {
+            cited.add(Cited.context(proof.last, "shows that the register still held " + value + " afterwards"));
+        }
+        return Optional.of(Witness.of(
+                "a compare-and-set on key " + ((List<?>) Objects.requireNonNull(cas.argument())).get(0)
+                        + " was refused, although the register held the expected value " + value,
+                List.of(
+                        seenLater
+                                ? "the register held that value both before and after the request"
+                                : "no other write can have replaced that value by then",
+                        "if the system also refuses for other reasons, such as a conflict, its client must report those as other failures"),
+                cited.toArray(Cited[]::new)));
+    }
+
+    private static boolean isCas(Operation call) {
+        return call.function().equals("cas");
+    }
+
+    /** What the register holds once this operation has taken effect. */
+    private static @Nullable Object value(Operation call) {
+        Operation bare = call.withoutKey();
+        return switch (call.function()) {
+            case "read" -> bare.result();
+            case "write" -> bare.argument();
+            default -> change(call).get(1);
+        };
+    }
+
+    private static @Nullable Object expected(Operation cas) {
+        return change(cas).get(0);
+    }
+
+    private static List<?> change(Operation cas) {
+        return (List<?>) Objects.requireNonNull(cas.withoutKey().argument());
+    }
+}
