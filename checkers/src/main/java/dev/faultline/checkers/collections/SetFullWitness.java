@@ -92,7 +92,8 @@ final class SetFullWitness implements Witness {
                     + Words.count(times(read, set.element(element))) + " places of one read"
                     + Words.at(" at ", read.completedAt()));
         });
-        if (!duplicated.isEmpty() && lost.isEmpty() && set.unexpected().isEmpty()) { story.add(Duplicates.ADVICE);
+        if (!duplicated.isEmpty() && lost.isEmpty() && set.unexpected().isEmpty()) {
+            story.add(Duplicates.ADVICE);
         }
         set.unexpected().entrySet().stream().limit(TOLD_MAX).forEach(unexpected -> {
             Operation read = set.operation(unexpected.getValue());

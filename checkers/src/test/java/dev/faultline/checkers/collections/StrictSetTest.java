@@ -136,8 +136,8 @@ class StrictSetTest {
 
         assertThat(found(LENIENT).verdict()).isInstanceOf(Valid.class);
         assertThat(found(STRICT).verdict())
-                .isEqualTo(
-                        new Unknown("no final read was answered by n3, so acknowledged elements may be missing there"));
+                .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
+                        "no final read was answered by n3, so acknowledged elements may be missing there"));
         read(3, 1L);
         assertThat(found(STRICT).verdict()).isInstanceOf(Valid.class);
     }

@@ -84,7 +84,11 @@ class RestoredSetTest {
     void an_element_that_was_restored_twice_is_invalid_if_the_workload_forbids_duplicates() {
         BackupRecord twice = EMPTY.withRestored(List.of(new State(List.of("n1"), "[0 1 1]")), SECOND);
         SetFull workload = new SetFull();
-        Options allowing = Options.resolve(workload.options(), Map.of("duplicates", "yes")); Verdict allowed = BackupVerdict.of(twice, workload, allowing, ADDS, Verdict.valid()).finding().verdict(); assertThat(((Invalid) verdict(twice)).witness().summary()).isEqualTo("the restored set holds 1 more than once");
+        Options allowing = Options.resolve(workload.options(), Map.of("duplicates", "yes"));
+        Verdict allowed = BackupVerdict.of(twice, workload, allowing, ADDS, Verdict.valid())
+                .finding()
+                .verdict();
+        assertThat(((Invalid) verdict(twice)).witness().summary()).isEqualTo("the restored set holds 1 more than once");
         assertThat(allowed.word()).isEqualTo("valid");
     }
 
