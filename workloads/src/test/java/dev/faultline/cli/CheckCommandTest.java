@@ -161,7 +161,9 @@ class CheckCommandTest {
                         .code())
                 .isZero();
         Terminal.Ended missing = Terminal.run("check", file, "--model", "register", "--key-by", ":key");
-        assertThat(missing.out()).singleElement().asString().contains("unknown", "expected a key under :key");
+        assertThat(missing.out()).hasSize(2);
+        assertThat(missing.out().get(0)).contains("unknown", "expected a key under :key");
+        assertThat(missing.out().get(1)).startsWith("  ignored fields: shard;");
     }
 
     @Test

@@ -42,7 +42,19 @@ public class OwnNamesTest {
 
         Terminal.Ended knowing = check(FUNCTIONS + " --field unknown=gave_up");
         assertThat(knowing.code()).isEqualTo(ExitCode.VALID);
-        assertThat(knowing.out()).noneMatch(line -> line.contains("ignored"));
+        assertThat(knowing.out()).noneMatch(line -> line.contains("gave_up"));
+    }
+
+    @Test
+    void a_valid_history_names_the_ignored_fields_as_not_checked() throws IOException {
+        String options = FUNCTIONS + " --field unknown=gave_up";
+
+        assertThat(check(options).out()).last().asString().startsWith("  not checked: the ignored field shard (");
+        assertThat(check(options + " --json").out())
+                .singleElement()
+                .asString()
+                .contains("\"notChecked\":[\"the ignored field shard (", "\"ignoredFields\":[\"shard\"]");
+        assertThat(check(options + " --key-by :shard").out()).noneMatch(line -> line.contains("not checked"));
     }
 
     @ParameterizedTest

@@ -38,18 +38,15 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements Checker {
         return find(history).verdict();
     }
 
-    /** With the remark of the first key that has one, where all are VALID. */
+    /** With the remark and the unchecked matters of the first key that has any, where all are VALID. */
     @Override
     public Finding find(History history) {
-        List<String> remarks = new ArrayList<>();
-        Verdict verdict = judge(history, remarks);
-        return new Finding(
-                name(),
-                verdict,
-                verdict instanceof Valid && !remarks.isEmpty() ? Map.of(Finding.REMARK, remarks.get(0)) : Map.of());
+        Map<String, Object> details = new LinkedHashMap<>();
+        Verdict verdict = judge(history, details);
+        return new Finding(name(), verdict, verdict instanceof Valid ? details : Map.of());
     }
 
-    private Verdict judge(History history, List<String> remarks) {
+    private Verdict judge(History history, Map<String, Object> details) {
         Map<@Nullable Object, Operations> parts;
         try {
             Operations all = history.columns();
@@ -68,7 +65,10 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements Checker {
             Finding finding = Substance.find(checker, alone(history, calls));
             Verdict verdict = finding.verdict();
             if (finding.details().get(Finding.REMARK) instanceof String remark) {
-                remarks.add("key " + key + ": " + remark);
+                details.putIfAbsent(Finding.REMARK, "key " + key + ": " + remark);
+            }
+            if (finding.details().get(Finding.NOT_CHECKED) instanceof List<?> gaps && !gaps.isEmpty()) {
+                details.putIfAbsent(Finding.NOT_CHECKED, gaps);
             }
             if (verdict instanceof Invalid invalid) {
                 return Verdict.invalid(new OfKey(key, invalid.witness()));

@@ -55,7 +55,7 @@ final class EdnParser implements ValueParser {
         while (true) {
             int c = source.peek();
             if (c == ';') {
-                while (c != '\n' && c != ByteSource.END) {
+                while (c != '\n' && c != '\r' && c != ByteSource.END) {
                     c = source.next();
                 }
             } else if (c == '#' && source.peekSecond() == '_') {

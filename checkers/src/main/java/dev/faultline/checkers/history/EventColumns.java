@@ -113,6 +113,21 @@ final class EventColumns {
         return found < 0 ? -1 : details.getInt(found);
     }
 
+    /** How many events have details. */
+    int detailedCount() {
+        return detailed.size();
+    }
+
+    /** The rank of the i-th event that has details. */
+    int detailedRank(int i) {
+        return detailed.getInt(i);
+    }
+
+    /** The number of the details of the i-th event that has any. */
+    int detailAt(int i) {
+        return details.getInt(i);
+    }
+
     /** What the arrays take. */
     long bytes() {
         long rows = types.length * (long) (Byte.BYTES + Character.BYTES + 3 * Integer.BYTES);

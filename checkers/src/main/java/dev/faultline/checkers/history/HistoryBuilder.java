@@ -195,6 +195,10 @@ public final class HistoryBuilder {
         return columns.size();
     }
 
+    List<String> unreadFields() {
+        return UnreadFields.of(columns, details, values, processes);
+    }
+
     /** Makes room for a history that is that many times as long as this one, which saves the copying while it grows. */
     void reserve(double factor) {
         columns.reserve((int) Math.min(1L << 30, (long) (factor * size()) + 64));

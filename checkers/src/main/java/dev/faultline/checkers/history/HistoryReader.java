@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,14 +21,13 @@ final class HistoryReader {
     /** A shorter file is read before other threads would have warmed up. */
     private static final int PARALLEL_BYTES = 2 << 20;
 
-    /** What people call the history in a file that has more than that. */
-    private static final Set<String> HOLDERS = Set.of("history", "events", "operations", "ops", "calls", "records");
-
     private final ReadAhead ahead;
     private final ByteSource source;
     private final ValueParser parser;
 
-    /** Whether the events are a part of one map, and the source is there. */
+    private final Wrapper wrapper;
+
+    /** Whether the events are a part of a map, and the source is there. */
     private final boolean isInside;
 
     private final @Nullable EventScanner scanner;
@@ -74,48 +74,10 @@ final class HistoryReader {
             this.parser = edn;
             this.scanner = spelling.isUsual() ? new EventScanner(source, edn, builder) : null;
         }
-        this.isInside = table == null && skipToHistory();
+        this.wrapper = new Wrapper(source, parser);
+        this.isInside = table == null && wrapper.enter();
         boolean whole = table == null ? beginsWithCall() : table.hasWholeCalls();
         this.calls = whole ? new Calls(builder, spelling) : null;
-    }
-
-    /** Goes to the events that one map holds under a name such as {@code history}, if the text begins so; else nowhere. */
-    private boolean skipToHistory() throws IOException {
-        source.fillUp();
-        source.mark();
-        boolean found = false;
-        try {
-            if (parser.skipBlank() == '{') {
-                source.next();
-                int c = parser.skipBlank();
-                while (!found && c != '}' && c != ByteSource.END) {
-                    Object key = parser.value();
-                    if (Part.of(key) == Part.PROCESS || Part.of(key) == Part.FUNCTION || Part.of(key) == Part.START) {
-                        break; // it is an event itself
-                    }
-                    c = parser.skipBlank();
-                    if (c == ':' && key instanceof String) {
-                        source.next();
-                        c = parser.skipBlank();
-                    }
-                    found = c == '[' && HOLDERS.contains(EventCodec.word(key));
-                    if (!found) {
-                        parser.value();
-                        c = parser.skipBlank();
-                    }
-                }
-            }
-        } catch (HistoryFormatException | ByteSource.Cut e) {
-            found = false; // what is wrong is told when it is read
-        } finally {
-            parser.restart();
-            if (found) {
-                source.releaseMark();
-            } else {
-                source.reset();
-            }
-        }
-        return found;
     }
 
     /** Whether the first record is a whole call. Nothing is consumed. */
@@ -176,8 +138,11 @@ final class HistoryReader {
 
     private History finish() {
         Origin.Format format = isPlume ? Origin.Format.PLUME : Origin.Format.EVENTS;
+        Origin origin = calls == null ? new Origin(format, builder.unreadFields(), spelling, null) : calls.origin();
+        Set<String> ignored = new LinkedHashSet<>(origin.ignoredFields());
+        ignored.addAll(wrapper.ignored());
         return builder.finish()
-                .withOrigin(calls == null ? new Origin(format, List.of(), spelling, null) : calls.origin());
+                .withOrigin(new Origin(origin.format(), List.copyOf(ignored), spelling, origin.readsLeftOut()));
     }
 
     private Recovered recover() throws IOException {
@@ -218,14 +183,19 @@ final class HistoryReader {
             return;
         }
         if (isInside) {
-            readUntil(']'); // what else the map has is not looked at
+            readWrapped();
         }
-        for (int c = parser.skipBlank(); !isInside && c != ByteSource.END; c = parser.skipBlank()) {
+        for (int c = parser.skipBlank(); c != ByteSource.END; c = parser.skipBlank()) {
             if (parser.isOpening(c)) {
                 readUntil(c == '[' ? ']' : ')');
+            } else if (isInside && wrapper.enter()) {
+                readWrapped();
             } else {
                 readEvent();
             }
+        }
+        if (!source.ended()) {
+            throw source.expected("a record or the end of the file");
         }
         String unseen = mapping.unseen();
         if (unseen != null) {
@@ -233,6 +203,12 @@ final class HistoryReader {
                     source.file(), 1, 1, "expected some record to have the specified field \"" + unseen + "\"");
         }
         tellCalls();
+    }
+
+    private void readWrapped() throws IOException {
+        do {
+            readUntil(']');
+        } while (wrapper.nextList());
     }
 
     private void readStoredTest() throws IOException {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What the reader knows of a history beside its events.
  *
  * @param format the kind of file, which decides what a read of nil means
- * @param ignoredFields the fields of call records that the reader did not understand, in the order of their first use;
+ * @param ignoredFields the fields of the file that the reader did not understand, in the order of their first use;
  *     a field inside another is named by its path, such as {@code output.revision}
  * @param spelling the names that the file was read with
  * @param readsLeftOut null where no read was left out

@@ -1,5 +1,6 @@
 package dev.faultline.checkers.history;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -27,7 +28,7 @@ final class PlainText {
         }
         int word = (first[0] & 0xff) << 8 | (first[1] & 0xff);
         if (word == 0x1f8b) {
-            return of(new GZIPInputStream(beginning, 1 << 16));
+            return of(new FromGzip(new Counted(beginning)));
         }
         if (word == 0xfeff || word == 0xfffe) {
             return new FromUtf16(beginning, StandardCharsets.UTF_16); // which goes by the mark
@@ -36,6 +37,63 @@ final class PlainText {
             return new FromUtf16(beginning, first[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
         }
         return beginning;
+    }
+
+    /** Counts the bytes that were read. */
+    private static final class Counted extends FilterInputStream {
+        long count;
+
+        Counted(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read() throws IOException {
+            int b = in.read();
+            count += b < 0 ? 0 : 1;
+            return b;
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            int read = in.read(to, offset, length);
+            count += Math.max(0, read);
+            return read;
+        }
+
+        /** The JDK looks for another member of a gzip file only if bytes are available, which a pipe may deny. */
+        @Override
+        public int available() {
+            return 1;
+        }
+    }
+
+    /** The JDK's stream ends in silence at bytes that do not begin another member. This one refuses them. */
+    private static final class FromGzip extends GZIPInputStream {
+        private static final int TRAILER_BYTES = 8;
+
+        private final Counted packed;
+        private long filled;
+
+        FromGzip(Counted packed) throws IOException {
+            super(packed, 1 << 16);
+            this.packed = packed;
+        }
+
+        @Override
+        protected void fill() throws IOException {
+            super.fill();
+            filled = packed.count;
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            int read = super.read(to, offset, length);
+            if (read < 0 && packed.count > filled - inf.getRemaining() + TRAILER_BYTES) {
+                throw new IOException("there is more data after the end of the gzip stream");
+            }
+            return read;
+        }
     }
 
     /** The same text in UTF-8, a stretch at a time. */

@@ -70,12 +70,25 @@ final class StoredTest {
         while (index.remaining() >= Integer.BYTES + Long.BYTES) {
             places.put(index.getInt(), index.getLong());
         }
+        requireOneTest(indexAt);
         Object test = new Fressian(data(root, VALUE)).value();
         Object history = test instanceof Map<?, ?> map ? map.get(Keyword.of("history")) : null;
         if (!(history instanceof Tagged reference && reference.value() instanceof Long block)) {
             throw new IllegalArgumentException("expected the stored test to have a history");
         }
         events(Math.toIntExact(block), 0);
+    }
+
+    /** Blocks that the index does not name are outdated or unfinished, but a second test would be passed over. */
+    private void requireOneTest(long indexAt) {
+        byte[] bytes = file.array();
+        for (int at = (int) indexAt; at + MAGIC.length + Integer.BYTES <= bytes.length; at++) {
+            if (bytes[at] == MAGIC[0]
+                    && is(bytes, at, bytes.length)
+                    && Integer.compareUnsigned(file.getInt(at + MAGIC.length), VERSION_MAX) <= 0) {
+                throw new IllegalArgumentException("expected one stored test, but another begins at byte " + at);
+            }
+        }
     }
 
     private void events(int block, int depth) {

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /**
  * A history as people read it, {@code history.txt}: process, type, function, value and perhaps an error, with tabs between, or with the blanks
  * that an editor made of them; or the same lines out of Jepsen's log. Each line
- * becomes the event that it tells of, on a line of the same number. An error may go on over lines, which become empty ones.
+ * becomes the event that it tells of, on a line of the same number. An error may go on over lines, which become empty ones. Any other
+ * line of {@code history.txt} becomes a string, which the reader refuses with the number of its line.
  */
 final class TabbedText extends InputStream {
     private static final int LOOK_AHEAD = 256;
@@ -24,12 +25,25 @@ final class TabbedText extends InputStream {
     private static final String BEGINNING =
             "\uFEFF?[\t ]*" + LOGGED + "([^\\s\"{\\[(;]+)[\t ]+(:(?i:invoke|ok|fail|info))(?:[\t ]+|$)";
 
+    /** How a damaged event begins, or one in another notation. */
+    private static final String STRAY = "\\d+(\\t|[\\t ]+:|\\s*$)|\\[?\\{.*[:\"]process\\b";
+
+    private static final String STRAY_IN_LOG = ".* jepsen\\.(util|print)( -|:)? \\d+(\\t|[\\t ]+:)";
+
     private final Pattern beginning;
+    private final Pattern stray;
+    private final boolean isLog;
+
+    /** Whether the last event ended in free text, which may go on over lines. */
+    private boolean mayGoOn;
+
     private final BufferedReader reader;
     private byte[] line = new byte[0];
     private int at;
 
-    private TabbedText(InputStream in, Pattern beginning) {
+    private TabbedText(InputStream in, Pattern beginning, boolean isLog) {
+        this.isLog = isLog;
+        this.stray = Pattern.compile(isLog ? STRAY_IN_LOG : STRAY);
         this.beginning = beginning;
         this.reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
@@ -43,8 +57,9 @@ final class TabbedText extends InputStream {
             return beginning; // without the cost of compiling the pattern
         }
         Pattern event = Pattern.compile(BEGINNING);
-        return event.matcher(new String(first, StandardCharsets.UTF_8)).lookingAt()
-                ? new TabbedText(beginning, event)
+        Matcher start = event.matcher(new String(first, StandardCharsets.UTF_8));
+        return start.lookingAt()
+                ? new TabbedText(beginning, event, start.group().contains(" jepsen."))
                 : beginning;
     }
 
@@ -72,7 +87,9 @@ final class TabbedText extends InputStream {
     private String event(String line) {
         Matcher event = beginning.matcher(line);
         if (!event.lookingAt()) {
-            return "\n";
+            boolean passes = line.isBlank()
+                    || ((isLog || mayGoOn) && !stray.matcher(line).lookingAt());
+            return passes ? "\n" : Edn.print(line) + "\n";
         }
         String process = event.group(1);
         String call = line.substring(event.end());
@@ -81,6 +98,7 @@ final class TabbedText extends InputStream {
         boolean tabbed = rest.startsWith("\t");
         int end = tabbed ? (rest + "\t").indexOf('\t', 1) : valueEnd(rest);
         String error = rest.substring(end).strip();
+        mayGoOn = !error.isEmpty() || !process.chars().allMatch(Character::isDigit);
         return "{:process " + process + " :type " + event.group(2) + " :f " + function
                 + " :value " + value(process, rest.substring(0, end).strip())
                 + (error.isEmpty() ? "" : " :error " + Edn.print(error)) + "}\n";

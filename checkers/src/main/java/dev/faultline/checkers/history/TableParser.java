@@ -96,6 +96,10 @@ final class TableParser implements ValueParser {
                 TableParser parser = new TableParser(source, separator, end, names(lines[line], separator), mapping);
                 if (parser.isOfCalls()) {
                     for (int above = 0; above <= line; above++) {
+                        if (above < line && parser.isRow(lines[above])) {
+                            throw source.expected(
+                                    "the names of the columns above the first row, not in line " + (line + 1));
+                        }
                         parser.skipLine();
                     }
                     return parser;
@@ -103,6 +107,14 @@ final class TableParser implements ValueParser {
             }
         }
         return null;
+    }
+
+    /** Whether a line above the names looks like a row of the table, and not like a title. */
+    private boolean isRow(String line) {
+        List<String> cells = names(line, separator);
+        return cells.size() >= names.size()
+                && cells.stream().filter(cell -> !cell.isEmpty()).count() > names.size() / 2
+                && cells.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
     }
 
     private void skipLine() throws IOException {
@@ -201,6 +213,8 @@ final class TableParser implements ValueParser {
             }
             if (!name.isEmpty()) {
                 row.put(name, isTime[i] ? time(cells.get(i), line, column) : value(cells.get(i)));
+            } else if (i > 0 && !cells.get(i).isEmpty()) { // A first column without a name numbers the rows.
+                row.put("column-" + (i + 1), value(cells.get(i)));
             }
         }
         return row;

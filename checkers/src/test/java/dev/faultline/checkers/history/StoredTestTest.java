@@ -227,6 +227,14 @@ class StoredTestTest {
     }
 
     @Test
+    void twoTestsInOneFileAreRefused() throws IOException {
+        byte[] one = stored();
+        byte[] two = Arrays.copyOf(one, 2 * one.length);
+        System.arraycopy(one, 0, two, one.length, one.length);
+        assertThatThrownBy(() -> read(two)).hasMessageEndingWith("but another begins at byte " + one.length);
+    }
+
+    @Test
     void aFileThatWasCutOffIsRefusedInOneLine() throws IOException {
         byte[] whole = stored();
         for (int length = 6; length < whole.length; length += 3) {

@@ -206,8 +206,8 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--json",
             description = {
                 "Prints one JSON object per file, with the fields file, verdict, cause, hint, operations,"
-                        + " parseMillis, checkMillis, peakBytes, algorithm, witness, ignoredFields, readsLeftOut and"
-                        + " commonestReadError.",
+                        + " parseMillis, checkMillis, peakBytes, algorithm, witness, notChecked, ignoredFields,"
+                        + " readsLeftOut and commonestReadError.",
                 "For an unreadable file, verdict is \"error\" and the other fields are file, cause, hint,"
                         + " line, column and field."
             })

@@ -36,12 +36,9 @@ public record CheckOutput(
             String hint = check.hint(checked);
             List<String> ignoredFields = checked.ignoredFields(keyBy);
             out.println(asJson ? checked.json(hint, ignoredFields) : checked.line(hint));
+            List<String> story = checked.story(ignoredFields);
             if (!asJson) {
-                checked.story().forEach(line -> out.println("  " + line));
-            }
-            if (!asJson && !ignoredFields.isEmpty()) {
-                out.println("  ignored fields: " + String.join(", ", ignoredFields)
-                        + "; if one of them matters, map it with --field MEANING=NAME");
+                story.forEach(line -> out.println("  " + line));
             }
             Path page = explanations == null ? null : explanations.write(check, checked);
             if (page != null && !asJson) {
@@ -49,7 +46,7 @@ public record CheckOutput(
                         + page);
             }
             if (cases != null) {
-                cases.accept(testCase(checked, hint, page));
+                cases.accept(testCase(checked, hint, story, page));
             }
             return ExitCode.of(checked.finding().verdict().word());
         } catch (HistoryFormatException e) {
@@ -59,7 +56,8 @@ public record CheckOutput(
         }
     }
 
-    private static TestCase testCase(CheckedFile checked, @Nullable String hint, @Nullable Path page) {
+    private static TestCase testCase(
+            CheckedFile checked, @Nullable String hint, List<String> story, @Nullable Path page) {
         String verdict = checked.finding().verdict().word();
         String name = checked.file().toString();
         String summary = checked.line(hint).substring((name + "  " + verdict).length());
@@ -67,7 +65,7 @@ public record CheckOutput(
                 name,
                 Status.of(verdict, "valid"),
                 TestCase.headline(verdict, summary.strip().replace("  ", "; ")),
-                checked.story(),
+                story,
                 List.of(),
                 page == null ? "" : page.toString(),
                 "",

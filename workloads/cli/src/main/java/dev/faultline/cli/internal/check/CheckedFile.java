@@ -38,6 +38,8 @@ public record CheckedFile(
         FileRanks ranks) {
     private static final int LINE_MAX = 1_000;
 
+    private static final int FIELDS_MAX = 8;
+
     /** How a line begins about a key that is wrong besides the first; there can be thousands, and they are counted. */
     private static final String OTHER_KEY = "  also key ";
 
@@ -149,6 +151,10 @@ public record CheckedFile(
         if (!ignoredFields.isEmpty()) {
             row.put("ignoredFields", ignoredFields);
         }
+        List<String> notChecked = notChecked(ignoredFields);
+        if (!notChecked.isEmpty()) {
+            row.put("notChecked", notChecked);
+        }
         if (finding.details().containsKey("result")) {
             row.put("result", finding.details().get("result"));
         }
@@ -156,19 +162,55 @@ public record CheckedFile(
     }
 
     /**
-     * The fields of the file's records that played no part, where one of them may explain the verdict.
+     * The fields of the file's records that played no part.
      *
      * @param keyBy as the user gave it; the field that holds the keys did play a part
      */
     List<String> ignoredFields(String keyBy) {
-        if (finding.verdict() instanceof Valid) {
-            return List.of();
-        }
         String keys = keyBy + " " + (prepared == null ? "" : prepared.detected().orElse(""));
         List<String> words = List.of(keys.split("[ ;]", -1));
         return history.origin().ignoredFields().stream()
                 .filter(name -> !words.contains(":" + name.substring(name.lastIndexOf('.') + 1)))
                 .toList();
+    }
+
+    /** What the checker says that it did not check. */
+    List<String> gaps() {
+        return finding.details().get(Finding.NOT_CHECKED) instanceof List<?> gaps
+                ? gaps.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
+    /** What a valid verdict does not cover; empty for any other verdict. */
+    private List<String> notChecked(List<String> ignoredFields) {
+        if (!(finding.verdict() instanceof Valid)) {
+            return List.of();
+        }
+        List<String> phrases = new ArrayList<>(gaps());
+        if (!ignoredFields.isEmpty()) {
+            phrases.add((ignoredFields.size() == 1 ? "the ignored field " : "the ignored fields ")
+                    + listed(ignoredFields) + " (--field MEANING=NAME maps a field)");
+        }
+        return phrases;
+    }
+
+    /** The lines below the verdict: the story, and then what played no part in the verdict. */
+    List<String> story(List<String> ignoredFields) {
+        List<String> story = story();
+        List<String> notChecked = notChecked(ignoredFields);
+        if (!notChecked.isEmpty()) {
+            story.add(Finding.NOT_CHECKED + ": " + String.join("; ", notChecked));
+        } else if (!ignoredFields.isEmpty()) {
+            story.add("ignored fields: " + listed(ignoredFields)
+                    + "; if one of them matters, map it with --field MEANING=NAME");
+        }
+        return story;
+    }
+
+    private static String listed(List<String> fields) {
+        String first = String.join(", ", fields.subList(0, Math.min(fields.size(), FIELDS_MAX)));
+        return cut(first.replaceAll("\\p{Cc}", "?"))
+                + (fields.size() > FIELDS_MAX ? " and " + (fields.size() - FIELDS_MAX) + " more" : "");
     }
 
     /** Why it is invalid; null when it is not. */

@@ -9,6 +9,7 @@ import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.split.Ties;
 import java.io.Serializable;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
  * @param violated the ties of the keys that are; none where the checker does not tell keys apart
  * @param algorithms those that decided, with blanks between
  * @param remark what the checker said beside its verdict; empty for nothing
+ * @param gaps what the checker did not check
  */
 record Judged(
         Kind kind,
@@ -27,6 +29,8 @@ record Judged(
         Set<Integer> violated,
         String algorithms,
         String remark,
+        List<String> gaps,
+        List<String> ignoredFields,
         long operations,
         double parseMillis,
         double checkMillis,
@@ -44,7 +48,7 @@ record Judged(
     }
 
     static Judged malformed(String cause) {
-        return new Judged(Kind.MALFORMED, cause, Set.of(), "", "", 0, 0, 0, 0);
+        return new Judged(Kind.MALFORMED, cause, Set.of(), "", "", List.of(), List.of(), 0, 0, 0, 0);
     }
 
     /** @param refusable whether the answer of an ok operation could have been wrong */
@@ -62,6 +66,8 @@ record Judged(
                 violated,
                 String.valueOf(finding.details().getOrDefault("algorithm", "")),
                 String.valueOf(finding.details().getOrDefault(Finding.REMARK, "")),
+                checked.gaps(),
+                checked.history().origin().ignoredFields(),
                 checked.operations(),
                 checked.parseMillis(),
                 checked.checkMillis(),

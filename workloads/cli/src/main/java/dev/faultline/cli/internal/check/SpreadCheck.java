@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.check;
 
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Regularity;
 import dev.faultline.checkers.model.Models;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -131,10 +133,16 @@ final class SpreadCheck {
         String remarks = String.join("; ", clauses);
         Map<String, Object> details = new HashMap<>(Map.of("algorithm", algorithms, Finding.REMARK, remarks));
         details.values().removeIf(""::equals);
+        details.put(Finding.NOT_CHECKED, ofAll(groups, Judged::gaps));
         Finding finding =
                 new Finding("groups", undecided.isEmpty() ? Verdict.valid() : Verdict.compose(undecided), details);
         long peakBytes = groups.stream().mapToLong(Judged::peakBytes).max().orElse(0);
-        return new CheckedFile(file, History.of(), 0, null, finding, 0, 0, peakBytes);
+        Origin origin = new Origin(Origin.Format.EVENTS, ofAll(groups, Judged::ignoredFields));
+        return new CheckedFile(file, History.of().withOrigin(origin), 0, null, finding, 0, 0, peakBytes);
+    }
+
+    private static List<String> ofAll(List<Judged> groups, Function<Judged, List<String>> part) {
+        return groups.stream().map(part).flatMap(List::stream).distinct().toList();
     }
 
     private CheckedFile explained(Path file, SplitHistory split, List<Judged> groups, Ties ties)

@@ -1,0 +1,153 @@
+package dev.faultline.checkers.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the maps that hold a history under a name such as {@code history}, except for those lists themselves. No other
+ * field is passed over in silence if it has records: a list of operations is refused, and any other is noted as ignored.
+ */
+final class Wrapper {
+    /** What people call the history in a file that has more than that. */
+    private static final Set<String> HOLDERS = Set.of("history", "events", "operations", "ops", "calls", "records");
+
+    private static final Set<Part> OF_RECORD = EnumSet.of(Part.PROCESS, Part.FUNCTION, Part.START);
+
+    private record Field(@Nullable Object key, @Nullable Object value, long line, long column) {}
+
+    private final ByteSource source;
+    private final ValueParser parser;
+    private final Set<String> ignored = new LinkedHashSet<>();
+
+    Wrapper(ByteSource source, ValueParser parser) {
+        this.source = source;
+        this.parser = parser;
+    }
+
+    /** The names of the fields whose records were not read. */
+    Set<String> ignored() {
+        return ignored;
+    }
+
+    /** Goes to the first list of the history if such a map comes next, and else consumes nothing. */
+    boolean enter() throws IOException {
+        source.fillUp();
+        source.mark();
+        List<Field> before = new ArrayList<>();
+        boolean found = false;
+        try {
+            if (parser.skipBlank() == '{') {
+                source.next();
+                while (!found && parser.skipBlank() != '}') {
+                    Object key = key();
+                    if (OF_RECORD.contains(Part.of(key))) {
+                        break; // it is an event itself
+                    }
+                    found = isAtList(key);
+                    if (!found) {
+                        before.add(field(key));
+                    }
+                }
+            }
+        } catch (HistoryFormatException | ByteSource.Cut e) {
+            found = false; // what is wrong is told when it is read
+        } finally {
+            parser.restart();
+            if (found) {
+                source.releaseMark();
+            } else {
+                source.reset();
+            }
+        }
+        if (found) {
+            before.forEach(this::passOver);
+        }
+        return found;
+    }
+
+    /** After a list, goes to the next list of the history in the same map, or else to the end of that map. */
+    boolean nextList() throws IOException {
+        for (int c = parser.skipBlank(); c != '}'; c = parser.skipBlank()) {
+            if (c == ByteSource.END) {
+                throw source.expected("} at the end of the map that holds the history, but the input ends");
+            }
+            Object key = key();
+            if (isAtList(key) && beginsWithMap()) {
+                return true;
+            }
+            passOver(field(key));
+        }
+        source.next();
+        return false;
+    }
+
+    private @Nullable Object key() throws IOException {
+        Object key = parser.value();
+        if (parser.skipBlank() == ':' && key instanceof String) {
+            source.next();
+        }
+        return key;
+    }
+
+    private boolean isAtList(@Nullable Object key) throws IOException {
+        return parser.skipBlank() == '[' && HOLDERS.contains(EventCodec.word(key));
+    }
+
+    private boolean beginsWithMap() throws IOException {
+        source.fillUp();
+        source.mark();
+        try {
+            source.next();
+            return parser.skipBlank() == '{';
+        } catch (ByteSource.Cut e) {
+            return true;
+        } finally {
+            source.reset();
+        }
+    }
+
+    private Field field(@Nullable Object key) throws IOException {
+        long line = source.line();
+        long column = source.column();
+        return new Field(key, parser.value(), line, column);
+    }
+
+    private void passOver(Field field) {
+        String name = Part.name(field.key()).text();
+        if (field.value() instanceof List<?> list && list.stream().anyMatch(Wrapper::isOperation)) {
+            throw source.expected(
+                    field.line(),
+                    field.column(),
+                    "all operations in the list of the history, but " + Edn.print(ByteSource.shown(name))
+                            + " has more; move them there, or remove that field");
+        }
+        if (hasRecords(field.value())) {
+            ignored.add(name);
+        }
+    }
+
+    private static boolean isOperation(@Nullable Object value) {
+        if (!(value instanceof Map<?, ?> map)) {
+            return false;
+        }
+        boolean ofClient = map.entrySet().stream()
+                .anyMatch(entry -> Part.of(entry.getKey()) == Part.PROCESS
+                        && !EventCodec.word(entry.getValue()).equals("nemesis"));
+        return ofClient && map.keySet().stream().anyMatch(key -> Part.of(key) == Part.FUNCTION);
+    }
+
+    private static boolean hasRecords(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return isOperation(map) || map.values().stream().anyMatch(Wrapper::hasRecords);
+        }
+        return value instanceof Collection<?> items
+                && items.stream().anyMatch(item -> item instanceof Map || hasRecords(item));
+    }
+}
