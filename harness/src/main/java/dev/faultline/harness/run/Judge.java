@@ -1,9 +1,12 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Judgement;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,13 +103,21 @@ public final class Judge {
             return records.plain();
         }
         if (!(invalid.witness() instanceof LinearizabilityWitness witness)) {
-            return invalid.witness().cited().isEmpty() ? records.plain() : records.told(invalid.witness());
+            return invalid.witness().cited().isEmpty()
+                    ? records.plain()
+                    : records.told(invalid.witness(), lost(history));
         }
         History narrowed = Narrowing.toProvedCuts(history, faults, workload.reads());
         return workload.checker(options).check(narrowed) instanceof Invalid again
                         && again.witness() instanceof LinearizabilityWitness clearer
                 ? records.notLinearizable(clearer, narrowed, witness)
                 : records.notLinearizable(witness, history, witness);
+    }
+
+    private List<Operation> lost(History history) {
+        return workload.checker(options) instanceof TellsLosses checker
+                ? checker.losses(history).map(Losses::lost).orElse(List.of())
+                : List.of();
     }
 
     private static void write(Path file, String text) {

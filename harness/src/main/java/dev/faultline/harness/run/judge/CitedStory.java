@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.judge;
 
+import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
@@ -7,26 +8,71 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The story of a checker that tells its own, completed by what the checker cannot know: which faults were in force at its culprits. */
+/**
+ * The story of a checker that tells its own, completed by what the checker cannot know: which faults were in force at its
+ * culprits, and which followed the operations that were lost.
+ */
 final class CitedStory {
     private final Witness witness;
     private final List<Window> windows;
+    private final boolean hasLosses;
+    private final Optional<LossTiming.Explanation> timing;
+
+    /** Those that the faults of their own time may explain. */
     private final List<Operation> culprits;
 
-    CitedStory(Witness witness, FaultsRecord faults) {
+    /** @param losses all that the workload's checker found to be lost, of which a witness may cite only some */
+    CitedStory(Witness witness, List<Operation> losses, FaultsRecord faults, History history) {
         this.witness = witness;
         this.windows = faults.faults();
-        this.culprits = witness.cited().stream()
+        List<Cited> cited = witness.cited();
+        Map<Integer, Operation> lost = lost(cited, losses);
+        // A fault that began after a loss had been seen cannot have caused it. With many losses, a witness cites the
+        // evidence for the first ones only.
+        long shown = cited.stream()
+                .filter(one ->
+                        lost.size() <= 2 && !lost.containsKey(one.operation().invokedRank()))
+                .mapToLong(one -> one.operation().completedAt())
+                .max()
+                .orElse(Long.MAX_VALUE);
+        List<Window> earlier =
+                windows.stream().filter(window -> window.injectStart() <= shown).toList();
+        this.hasLosses = !lost.isEmpty();
+        this.timing =
+                hasLosses ? new LossTiming(List.copyOf(lost.values()), earlier, history).explain() : Optional.empty();
+        boolean beforeFaults = timing.filter(found -> !found.duringFaults()).isPresent();
+        this.culprits = cited.stream()
                 .filter(Cited::culprit)
                 .map(Cited::operation)
+                .filter(culprit -> !beforeFaults || !lost.containsKey(culprit.invokedRank()))
                 .toList();
+    }
+
+    /** By the rank of the invocation. The checker's losses count only if the witness is about them. */
+    private static Map<Integer, Operation> lost(List<Cited> cited, List<Operation> losses) {
+        Map<Integer, Operation> lost = new HashMap<>();
+        losses.forEach(operation -> lost.put(operation.invokedRank(), operation));
+        if (cited.stream().noneMatch(one -> lost.containsKey(one.operation().invokedRank()))) {
+            lost.clear();
+        }
+        cited.stream()
+                .filter(one -> one.culprit() && !one.wrong())
+                .forEach(one -> lost.put(one.operation().invokedRank(), one.operation()));
+        return lost;
     }
 
     static String sentence(Witness witness) {
         return Text.line(witness.summary());
+    }
+
+    /** The checker's summary, and the faults that the times of the losses point to. */
+    String sentence() {
+        return sentence(witness) + timing.map(found -> "; " + found.clause()).orElse("");
     }
 
     /** The checker's own sentences, one for each fault that was in force at a culprit, and one for the culprits without any. */
@@ -41,7 +87,12 @@ final class CitedStory {
                 story.add(culprits.size() == 1 ? Story.during(window, within.get(0)) : during(window, within));
             }
         }
-        undisturbed().ifPresent(story::add);
+        // A fault can destroy what was acknowledged long before it, so a quiet time says nothing about a loss.
+        if (!hasLosses) {
+            undisturbed().ifPresent(story::add);
+        } else if (timing.isEmpty() && !windows.isEmpty()) {
+            story.add("the times of the lost operations do not single out a fault");
+        }
         return story;
     }
 

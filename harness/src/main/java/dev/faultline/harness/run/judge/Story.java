@@ -8,8 +8,10 @@ import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A violation in plain sentences: what is impossible, why, and which fault was in force. */
@@ -84,6 +86,7 @@ final class Story {
         } else {
             story.add("but " + completed(newer) + " at " + seconds(newer.completedAt())
                     + " s, and no later operation restored the old value");
+            faultAfter(newer, misfit, faults).ifPresent(story::add);
         }
         faults.faults().stream()
                 .filter(window -> inForce(window, misfit))
@@ -92,6 +95,25 @@ final class Story {
             story.add(more == 1 ? "1 more key is not linearizable" : more + " more keys are not linearizable");
         }
         return story;
+    }
+
+    /**
+     * The fault that came between a write and the operation that missed it. Of several, the times point to the first only
+     * if it followed the write closely.
+     */
+    private static Optional<String> faultAfter(Operation write, Operation misfit, FaultsRecord faults) {
+        List<Window> between = faults.faults().stream()
+                .filter(window ->
+                        LossTiming.onset(window) >= write.completedAt() && window.began() <= misfit.invokedAt())
+                .sorted(Comparator.comparingLong(LossTiming::onset))
+                .toList();
+        if (between.isEmpty() || write.function().equals("read")) {
+            return Optional.empty();
+        }
+        long lead = LossTiming.onset(between.get(0)) - write.completedAt();
+        return between.size() > 1 && lead > LossTiming.GAP_NANOS_MAX
+                ? Optional.empty()
+                : Optional.of("that write was acknowledged " + LossTiming.before(between.get(0), lead));
     }
 
     static boolean inForce(Window window, Operation operation) {

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.judge;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import dev.faultline.checkers.linear.LinearizabilityWitness.Other;
 import dev.faultline.checkers.verdict.Finding;
@@ -116,8 +117,8 @@ public final class VerdictRecords {
         return Stream.concat(reasons, earlier.told());
     }
 
-    /** With the operations that this witness cites. */
-    public VerdictRecord told(Witness witness) {
+    /** With the operations that this witness cites, and all that the checker found to be lost. */
+    public VerdictRecord told(Witness witness, List<Operation> losses) {
         List<Cited> cited = witness.cited().stream()
                 .limit(CITED_MAX)
                 .map(c -> new Cited(
@@ -128,12 +129,12 @@ public final class VerdictRecords {
                 .findFirst()
                 .orElse(cited.get(0))
                 .invocation();
-        String sentence = CitedStory.sentence(witness);
+        CitedStory story = new CitedStory(witness, losses, faults, history);
+        String sentence = story.sentence();
         return new VerdictRecord(
                 "invalid",
                 sentence,
-                Stream.concat(new CitedStory(witness, faults).rest().stream(), further())
-                        .toList(),
+                Stream.concat(story.rest().stream(), further()).toList(),
                 found(),
                 List.of(new Violation(null, sentence, culprit, List.of(), List.of(), "", cited)),
                 counts,
