@@ -3,6 +3,7 @@ package dev.faultline.harness.metrics;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.metrics.sampling.CpuWaits;
 import dev.faultline.harness.metrics.sampling.NodeSampler;
 import dev.faultline.harness.metrics.sampling.Repeated;
 import dev.faultline.harness.metrics.sampling.ResponseTime;
@@ -39,6 +40,7 @@ public final class Observation implements Observing {
     private final JsonLines samples;
     private final JsonLines roles;
     private final Optional<ShardSampler> shards;
+    private final CpuWaits waits;
     private final Set<Node> known = ConcurrentHashMap.newKeySet();
     private final List<Repeated> repeated = new CopyOnWriteArrayList<>();
 
@@ -50,6 +52,8 @@ public final class Observation implements Observing {
         this.samples = new JsonLines(folder.nodeMetrics());
         this.roles = new JsonLines(folder.roles());
         this.shards = ShardSampler.of(system, folder, this::now);
+        this.waits = new CpuWaits(folder, clock, origin);
+        repeat("cpu-waits", CpuWaits.PACE, waits::tick);
         if (system instanceof HasLeader has && !(system instanceof TellsRole)) {
             repeat(
                     "leader",
@@ -100,6 +104,7 @@ public final class Observation implements Observing {
         repeated.forEach(r -> r.await(Duration.ofNanos(Math.max(1, deadline - clock.nanos()))));
         samples.close();
         roles.close();
+        waits.close();
         shards.ifPresent(ShardSampler::close);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ public final class Objective {
     private static final Pattern FORM = Pattern.compile("([^<>=\\s]*)\\s*(<=|>=|<|>|[<>=]*)\\s*(\\S*)");
 
     private final Measure measure;
+    private final @Nullable Figure figure;
     private final Unit unit;
     private final Comparison comparison;
     private final double bound;
@@ -34,9 +36,10 @@ public final class Objective {
         Measured of(RunFigures run, Function<AlertObjective, Measured> alerts);
     }
 
-    private Objective(Measure measure, Unit unit, Comparison comparison, double bound, String text) {
+    private Objective(Measure measure, @Nullable Figure figure, Comparison comparison, double bound, String text) {
         this.measure = measure;
-        this.unit = unit;
+        this.figure = figure;
+        this.unit = figure == null ? Unit.DURATION : figure.unit();
         this.comparison = comparison;
         this.bound = bound;
         this.text = text;
@@ -56,7 +59,7 @@ public final class Objective {
         String bound = text.substring(text.indexOf('<')).replaceAll("\\s", "");
         return new Objective(
                 (run, alerts) -> alerts.apply(alert),
-                Unit.DURATION,
+                null,
                 bound.startsWith("<=") ? Comparison.AT_MOST : Comparison.LESS,
                 (double) alert.bound(),
                 alert.metric() + bound);
@@ -81,11 +84,21 @@ public final class Objective {
                 .orElseThrow(() -> new IllegalArgumentException("\"" + parts.group(3) + "\" is not a valid bound for "
                         + figure.word() + " (" + figure.unit().allowed() + ")"));
         String plain = figure.word() + comparison.sign() + parts.group(3);
-        return new Objective((run, alerts) -> figure.of(run), figure.unit(), comparison, bound, plain);
+        return new Objective((run, alerts) -> figure.of(run), figure, comparison, bound, plain);
     }
 
     private static String signs() {
         return Arrays.stream(Comparison.values()).map(Comparison::sign).collect(Collectors.joining(" "));
+    }
+
+    /** The figure that it bounds; empty for an objective on alerts. */
+    public Optional<Figure> figure() {
+        return Optional.ofNullable(figure);
+    }
+
+    /** The bound, in nanoseconds, percent, operations a second, or as a count. */
+    public double bound() {
+        return bound;
     }
 
     /** For a run that no Prometheus watched. */

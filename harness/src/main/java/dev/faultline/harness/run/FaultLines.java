@@ -4,6 +4,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.Refusals;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,9 @@ final class FaultLines {
     private static void print(Window window, ServiceNames names, Progress progress) {
         Proof proof = window.proof();
         long held = (window.healEnd() == null ? window.injectStart() : window.healEnd()) - window.injectStart();
-        String proved = isProved(window) ? "proved" : proof != null && proof.prevented() ? "prevented" : "NOT PROVED";
+        String proved = Refusals.isWhole(window)
+                ? "refused"
+                : isProved(window) ? "proved" : proof != null && proof.prevented() ? "prevented" : "NOT PROVED";
         String healed = window.healEnd() == null ? ", NOT HEALED" : "";
         progress.step(window.name(), window.summary() + "  " + proved + healed, held / 1_000_000);
         if (proof != null) {

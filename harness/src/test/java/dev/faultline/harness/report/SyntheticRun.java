@@ -73,7 +73,12 @@ public final class SyntheticRun {
                 findings("unknown", "F2 is not proved"),
                 List.of(),
                 counts(calls),
-                12);
+                12,
+                List.of(new VerdictRecord.Reason(
+                        "fault-not-proved",
+                        "F2 cut n4 n5 | n1 n2 n3 has no proof: iptables: no such chain",
+                        "See the fault table.")),
+                List.of());
         return run(calls, test("linearizable", null), faults(false), verdict, KEYS.get(0));
     }
 

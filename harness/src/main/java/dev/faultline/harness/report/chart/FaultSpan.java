@@ -2,6 +2,7 @@ package dev.faultline.harness.report.chart;
 
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.internal.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,15 @@ public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to
             spans.add(new FaultSpan(fault, "f" + (spans.size() + 1), from, to, provedFrom, provedTo));
         }
         return spans;
+    }
+
+    /** Whether it is proved, and was not refused. */
+    public boolean tookEffect() {
+        return proved() && !Refusals.isWhole(fault);
+    }
+
+    public String proofLabel() {
+        return tookEffect() ? "✓ proved" : proved() ? "refused" : "? not proved";
     }
 
     public boolean proved() {

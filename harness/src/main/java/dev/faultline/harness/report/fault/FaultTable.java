@@ -98,13 +98,7 @@ public final class FaultTable {
         }
         html.close().close();
         html.leaf("td", healed(fault), "data-l", "healed");
-        html.leaf(
-                "td",
-                span.proved() ? "✓ proved" : "? not proved",
-                "class",
-                span.proved() ? "good" : "unsure",
-                "data-l",
-                "proof");
+        html.leaf("td", span.proofLabel(), "class", span.tookEffect() ? "good" : "unsure", "data-l", "proof");
         html.close();
     }
 

@@ -74,8 +74,8 @@ final class CheckedBlock {
                     .close();
             html.leaf("td", met(impact), "data-l", "during it");
             boolean loaded = impact.total() + impact.waiting() > 0;
-            String proof = !span.proved() ? "? not proved" : loaded ? "✓ proved" : "proved, but no load";
-            html.leaf("td", proof, "class", (span.proved() && loaded ? "good" : "unsure") + " n", "data-l", "proof")
+            String proof = span.tookEffect() && !loaded ? "proved, but no load" : span.proofLabel();
+            html.leaf("td", proof, "class", (span.tookEffect() && loaded ? "good" : "unsure") + " n", "data-l", "proof")
                     .close();
         }
         html.close().close().close();

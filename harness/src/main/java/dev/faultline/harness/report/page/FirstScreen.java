@@ -16,6 +16,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
+import dev.faultline.harness.store.internal.Refusals;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -157,11 +158,14 @@ final class FirstScreen {
         } else {
             TreeSet<String> kinds = new TreeSet<>();
             run.faults().faults().forEach(f -> kinds.add(f.kind()));
-            boolean all = run.proved() == planned;
+            long refused =
+                    run.faults().faults().stream().filter(Refusals::isWhole).count();
+            boolean all = run.proved() == planned && refused == 0;
             html.text(Shown.cut(String.join(", ", kinds), 80) + ": ");
             html.leaf(
                     "span",
-                    (all ? "✓ " : "? ") + Figures.ratio(run.proved(), planned) + " proved",
+                    (all ? "✓ " : "? ") + Figures.ratio(run.proved() - refused, planned) + " proved"
+                            + (refused == 0 ? "" : ", " + refused + " refused"),
                     "class",
                     all ? "good" : "unsure");
         }

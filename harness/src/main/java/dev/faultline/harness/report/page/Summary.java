@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import java.util.List;
@@ -33,6 +34,17 @@ final class Summary {
             "pressure", "CPU or memory pressure",
             "disk", "disk fault",
             "membership", "membership change");
+
+    /** The causes of an unknown verdict that say more than the name of their check. */
+    private static final Map<String, String> OBSTACLES = Map.of(
+            "nothing-tested", "the run could not have shown a violation",
+            "fault-missing", "a requested fault was not injected",
+            "faults-refused", "every fault was refused",
+            "no-progress", "the system did not serve during a fault",
+            "outage-after-faults", "the system did not serve although no fault was active",
+            "backup-lags", "the backup lacks most of the writes",
+            "group-not-reached", "the probe may not reach the whole system",
+            "cpu-starved", "the machine was too busy to measure an objective");
 
     private final RunData run;
     private final VerdictSign sign;
@@ -137,6 +149,13 @@ final class Summary {
         }
         if (recovery != null && recovery.recoveredAt() == null) {
             return "the system did not recover in time";
+        }
+        String code = run.verdict().causes().stream()
+                .findFirst()
+                .map(VerdictRecord.Reason::code)
+                .orElse("");
+        if (OBSTACLES.containsKey(code)) {
+            return OBSTACLES.get(code);
         }
         return switch (decisive().map(Found::checker).orElse("")) {
             case "stats" -> "at least one kind of operation never succeeded";

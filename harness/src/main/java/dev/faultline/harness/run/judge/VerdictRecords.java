@@ -21,6 +21,7 @@ import dev.faultline.harness.store.VerdictRecord.Counts;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.VerdictRecord.Step;
 import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.Refusals;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -177,7 +178,7 @@ public final class VerdictRecords {
 
     private String survived() {
         List<Window> proved = faults.faults().stream()
-                .filter(window -> !faults.excuses(window))
+                .filter(window -> !faults.excuses(window) && !Refusals.isWhole(window))
                 .toList();
         Map<String, List<Window>> kinds =
                 proved.stream().collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));

@@ -12,10 +12,12 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertPoll;
 import dev.faultline.harness.store.internal.PrometheusRecord;
+import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import dev.faultline.harness.store.internal.SeriesSample;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,16 +38,19 @@ final class Recording implements AutoCloseable {
     private final Ready prometheus;
     private final Clock clock;
     private final long origin;
+    private final RunFolder folder;
     private final JsonLines polls;
     private final JsonLines samples;
     private final AlertTracker tracker;
     private final List<Repeated> threads;
+    private boolean unreachable;
 
     /** @param origin the clock's reading at the history's time zero */
     Recording(Ready prometheus, RunFolder folder, long origin) {
         this.prometheus = prometheus;
         this.clock = prometheus.clock();
         this.origin = origin;
+        this.folder = folder;
         this.tracker = new AlertTracker(prometheus.record());
         Json.write(PrometheusRecord.in(folder), prometheus.record());
         this.polls = new JsonLines(AlertPoll.in(folder));
@@ -119,6 +124,27 @@ final class Recording implements AutoCloseable {
                 POLL_PACE,
                 () -> stopped.getAsBoolean()
                         || (observedUntil() >= bounds && (now() > clearing || !hasUncleared(firstFault, end))));
+        List<String> withoutSeries = prometheus.record().alertRules().stream()
+                .filter(rule -> Selectors.in(rule.expression()).stream()
+                        .anyMatch(selector -> !stopped.getAsBoolean() && matchedNothing(selector)))
+                .map(PrometheusRecord.Rule::name)
+                .toList();
+        Json.write(RulesWithoutSeries.in(folder), new RulesWithoutSeries(withoutSeries));
+    }
+
+    private boolean matchedNothing(String selector) {
+        String sinceStart = "[" + (now() / 1_000_000_000 + 1) + "s]";
+        try {
+            return !unreachable
+                    && prometheus
+                            .api()
+                            .query("count(count_over_time(" + selector + sinceStart + "))")
+                            .isEmpty();
+        } catch (IOException e) {
+            LOG.debug("the series of {} could not be counted", selector, e);
+            unreachable = e instanceof SocketTimeoutException;
+            return false;
+        }
     }
 
     private boolean hasFired(String name, Window fault) {

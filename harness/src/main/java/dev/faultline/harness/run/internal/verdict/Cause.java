@@ -39,6 +39,8 @@ enum Cause {
     FAULT_NOT_PROVED("See the report's fault table for why the fault did not take effect, or remove it from --faults. A"
             + " very short fault may need a longer --fault-hold. The doctor command lists the faults that this machine"
             + " supports."),
+    FAULTS_REFUSED(
+            "Allow a disruption in the PodDisruptionBudget, or add a fault that it cannot refuse, such as pod-delete."),
     FAULT_NOT_HEALED("See faultline.log for why the fault could not be healed."),
     NO_PROGRESS("The system should have kept serving; the logs and errors show why it did not. If a failover needs"
             + " longer, use a longer --fault-hold or --op-timeout. If the faults are meant to be this short, use"
@@ -59,6 +61,10 @@ enum Cause {
     OVERLOAD_UNDECIDED("Begin at a rate that the system can serve, and run longer at that rate after the last burst or"
             + " fault."),
     BACKUP_UNDECIDED("Check the backup commands, and the logs in restore/. Take the backup in the middle of the load."),
+    BACKUP_LAGS("Check that the backup command copies all data. If such a lag is acceptable, say so with an objective,"
+            + " such as --objective 'backup-lag<30s'."),
+    GROUP_NOT_REACHED("Probe a path that needs this group. If requests do not need it, remove it from calls."),
+    CPU_STARVED("Run the test on a machine with less other work, or with a lower --rate."),
     OBJECTIVE_UNDECIDED("Choose faults, a rate and a time limit that let Faultline measure this objective, or remove"
             + " the --objective.");
 

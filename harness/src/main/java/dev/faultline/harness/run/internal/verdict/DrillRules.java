@@ -1,8 +1,13 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
+import dev.faultline.harness.run.internal.backup.BackupVerdict;
 import dev.faultline.harness.run.internal.load.OverloadVerdict;
+import dev.faultline.harness.store.BackupFigures;
 import java.util.List;
+import java.util.Optional;
 
 /** The rules on overload, backups and objectives. */
 final class DrillRules {
@@ -20,10 +25,31 @@ final class DrillRules {
                 .toList();
     }
 
+    /** A backup that is cut short looks like one from a source that lags, so the user must say how much lag is right. */
+    static List<Result> backupIsRecent(StoredRun run) {
+        BackupFigures backup =
+                run.measured().backup().map(BackupVerdict::figures).orElse(null);
+        boolean bounded = run.test().objectives().stream()
+                .anyMatch(objective -> Objective.parse(objective).figure().equals(Optional.of(Figure.BACKUP_LAG)));
+        if (backup == null
+                || backup.loss() == null
+                || bounded
+                || 2 * backup.loss().lag() <= backup.began()) {
+            return List.of();
+        }
+        return List.of(new Result.Doubt(
+                Cause.BACKUP_LAGS,
+                "the backup lacks the last " + Excuses.seconds(backup.loss().lag()) + " of the "
+                        + Excuses.seconds(backup.began())
+                        + " of load before it, and no backup-lag objective allows that"));
+    }
+
     static List<Result> objectivesWereMet(StoredRun run) {
         Objectives objectives = run.measured().objectives();
-        return objectives.outcomes().isEmpty()
-                ? List.of()
-                : List.of(Result.check(objectives.finding(), Cause.OBJECTIVE_MISSED, Cause.OBJECTIVE_UNDECIDED));
+        if (objectives.outcomes().isEmpty()) {
+            return List.of();
+        }
+        return List.of(Result.check(
+                objectives.finding(), Cause.OBJECTIVE_MISSED, run.measured().whyUndecided()));
     }
 }

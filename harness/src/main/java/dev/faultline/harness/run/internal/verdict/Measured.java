@@ -20,6 +20,7 @@ import dev.faultline.harness.measure.internal.Offer;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
+import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.connection.ClientLevels;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
@@ -58,6 +59,7 @@ final class Measured {
     private final Optional<BackupVerdict> backup;
     private final MetricsRecord metrics;
     private final Objectives objectives;
+    private final Cause whyUndecided;
 
     Measured(StoredRun run) {
         this.run = run;
@@ -77,7 +79,15 @@ final class Measured {
         metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null));
         Objectives byFigures = Objectives.judge(
                 test.objectives().stream().map(Objective::parse).toList(), metrics, run.faults(), folder);
-        objectives = run.replicas().map(replicas -> replicas.against(byFigures)).orElse(byFigures);
+        Objectives unstarved = Starvation.of(run)
+                .map(starved -> starved.against(
+                        byFigures, new RunFigures(metrics, run.faults().faults()), test))
+                .orElse(byFigures);
+        Objectives reached = UnreachedGroups.against(unstarved, run);
+        objectives = run.replicas().map(replicas -> replicas.against(reached)).orElse(reached);
+        whyUndecided = !reached.equals(unstarved)
+                ? Cause.GROUP_NOT_REACHED
+                : unstarved.equals(byFigures) ? Cause.OBJECTIVE_UNDECIDED : Cause.CPU_STARVED;
     }
 
     MetricsRecord metrics() {
@@ -90,6 +100,11 @@ final class Measured {
 
     Objectives objectives() {
         return objectives;
+    }
+
+    /** The cause to name if an objective is undecided. */
+    Cause whyUndecided() {
+        return whyUndecided;
     }
 
     private AlertAnalysis.Load load(@Nullable RateFigures rate) {

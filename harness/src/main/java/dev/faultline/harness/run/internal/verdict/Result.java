@@ -17,6 +17,9 @@ sealed interface Result {
     /** A reason why the run proves too little. It makes the verdict UNKNOWN. */
     record Doubt(Cause cause, String sentence) implements Result {}
 
+    /** Something that may explain why a run is UNKNOWN. It changes no verdict, and is named only with that one. */
+    record Circumstance(Cause cause, String sentence) implements Result {}
+
     /** A clause for the line of a VALID verdict, which says what the verdict tolerates. */
     record Excuse(String clause) implements Result {}
 

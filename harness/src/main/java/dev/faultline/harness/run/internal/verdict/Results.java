@@ -6,6 +6,7 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.run.internal.verdict.Result.Check;
+import dev.faultline.harness.run.internal.verdict.Result.Circumstance;
 import dev.faultline.harness.run.internal.verdict.Result.Doubt;
 import dev.faultline.harness.run.internal.verdict.Result.Excuse;
 import dev.faultline.harness.run.internal.verdict.Result.NotChecked;
@@ -64,10 +65,11 @@ public final class Results {
     /** Adds the causes, the remarks and, if the run is valid, the limits of that verdict. */
     public VerdictRecord addTo(VerdictRecord verdict) {
         boolean valid = judgement.verdict() instanceof Valid;
-        String excuses = all(Excuse.class).map(excuse -> "; " + excuse.clause()).collect(Collectors.joining());
+        Stream<String> clauses =
+                valid ? all(Excuse.class).map(Excuse::clause) : circumstances().map(Circumstance::sentence);
         return new VerdictRecord(
                 verdict.verdict(),
-                valid ? verdict.sentence() + excuses : verdict.sentence(),
+                Stream.concat(Stream.of(verdict.sentence()), clauses).collect(Collectors.joining("; ")),
                 Stream.concat(verdict.story().stream(), all(Remark.class).map(Remark::sentence))
                         .toList(),
                 verdict.findings(),
@@ -76,6 +78,10 @@ public final class Results {
                 verdict.checkMillis(),
                 causes(),
                 valid ? notChecked() : List.of());
+    }
+
+    private Stream<Circumstance> circumstances() {
+        return judgement.verdict() instanceof Unknown ? all(Circumstance.class) : Stream.empty();
     }
 
     /** The causes of the run's verdict: a doubt is no cause of an INVALID. */
@@ -92,6 +98,7 @@ public final class Results {
                         check.cause(), VerdictRecords.reason(check.finding().verdict())));
             }
         }
+        circumstances().forEach(circumstance -> causes.add(reason(circumstance.cause(), circumstance.sentence())));
         return causes;
     }
 

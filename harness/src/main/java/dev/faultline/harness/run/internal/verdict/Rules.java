@@ -18,6 +18,7 @@ public final class Rules {
             ServiceRules::somethingSucceeded,
             MissingFaults::check,
             FaultRules::tookEffect,
+            Excuses::refusedFaults,
             ServiceRules::keptServing,
             FaultRules::nothingElseHappened,
             ServiceRules::recovered,
@@ -34,7 +35,17 @@ public final class Rules {
             // The drills and objectives that the user asked for were passed.
             DrillRules::overloadEnded,
             DrillRules::backupRestores,
-            DrillRules::objectivesWereMet);
+            DrillRules::backupIsRecent,
+            DrillRules::objectivesWereMet,
+
+            // Nothing is excused or left out in silence.
+            Excuses::outagesWithoutQuorum,
+            UnreachedGroups::check,
+            Starvation::check,
+            Gaps::replicasBehindEntry,
+            Gaps::podsNeverReplaced,
+            Gaps::silentAlertRules,
+            Gaps::availability);
 
     private Rules() {}
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Stores a run whose truth is known by construction, and applies rules to it. */
@@ -65,11 +66,17 @@ record RecordedRun(TestRecord test, History history, FaultsRecord faults, Worklo
     }
 
     <T> T apply(Function<StoredRun, T> action) {
+        return apply(folder -> {}, action);
+    }
+
+    /** @param more stores further files of the run */
+    <T> T apply(Consumer<RunFolder> more, Function<StoredRun, T> action) {
         try (TemporaryFolder temporary = TemporaryFolder.create("rules")) {
             RunFolder folder = new RunFolder(temporary.path());
             Json.write(folder.test(), test);
             Json.write(folder.faults(), faults);
             HistoryWriter.write(history, folder.history());
+            more.accept(folder);
             Options none = Options.resolve(List.of(), Map.of());
             return action.apply(new StoredRun(new StagedCluster(3).system, workload, none, folder, Long.MAX_VALUE));
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.store.internal.Refusals;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
@@ -81,7 +82,7 @@ class Eviction extends ApiInjection {
                     "the eviction of " + node + " was refused (" + why + ")"
                             + (stayed ? "" : ", but its pod was REMOVED all the same"));
         });
-        measured("evicted", evicted.size());
-        measured("refusedByBudget", refused.size());
+        measured(Refusals.EVICTED, evicted.size());
+        measured(Refusals.REFUSED, refused.size());
     }
 }

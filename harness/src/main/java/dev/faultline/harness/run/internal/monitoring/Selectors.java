@@ -1,0 +1,34 @@
+package dev.faultline.harness.run.internal.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the series selectors in a PromQL expression, as Prometheus prints it in its list of rules. */
+final class Selectors {
+    private static final String STRING = "\"(?:[^\"\\\\]|\\\\.)*+\"";
+    private static final String MATCHERS = "\\{(?:" + STRING + "|[^}\"])*+\\}";
+
+    /** The alternatives before the selector consume the text in which a name is not the name of a metric. */
+    private static final Pattern TOKEN = Pattern.compile(String.join(
+            "|",
+            STRING,
+            "\\[[^\\]]*\\]",
+            "[0-9][\\w.]*",
+            "(?:by|without|on|ignoring|group_left|group_right) ?\\([^)]*\\)",
+            "(?:and|or|unless|bool|offset|atan2|group_left|group_right|Inf|NaN)(?![\\w:])",
+            "\\w++(?=\\(| (?:by|without) ?\\()",
+            "(?<selector>[a-zA-Z_:][\\w:]*+(?:" + MATCHERS + ")?|" + MATCHERS + ")"));
+
+    private Selectors() {}
+
+    static List<String> in(String expression) {
+        List<String> selectors = new ArrayList<>();
+        for (Matcher token = TOKEN.matcher(expression); token.find(); ) {
+            Optional.ofNullable(token.group("selector")).ifPresent(selectors::add);
+        }
+        return selectors;
+    }
+}

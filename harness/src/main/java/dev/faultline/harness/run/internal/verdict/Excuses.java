@@ -1,0 +1,75 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.Refusals;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules that make a VALID verdict say what it tolerated. */
+final class Excuses {
+    /** A shorter time without an acknowledged write, in which no operation failed, is no outage. */
+    private static final long OUTAGE_NANOS_MIN = 1_000_000_000L;
+
+    private Excuses() {}
+
+    /** The system need not serve while faults leave it without a quorum. */
+    static List<Result> outagesWithoutQuorum(StoredRun run) {
+        Map<String, Episode> excused = Episode.of(run.faults().faults()).stream()
+                .filter(episode -> !episode.keepsMajority())
+                .collect(Collectors.toMap(Episode::name, episode -> episode));
+        List<FaultFigures> outages = outages(run)
+                .filter(figures -> excused.containsKey(figures.fault()))
+                .toList();
+        if (outages.isEmpty()) {
+            return List.of();
+        }
+        FaultFigures longest = Collections.max(outages, Comparator.comparingLong(FaultFigures::outage));
+        String during = Objects.requireNonNull(excused.get(longest.fault())).title();
+        String length = (outages.stream().anyMatch(FaultFigures::outageOpen) ? "at least " : "")
+                + seconds(outages.stream().mapToLong(FaultFigures::outage).sum());
+        return List.of(new Result.Excuse(
+                outages.size() == 1
+                        ? "quorum allowed an outage of " + length + " during " + during
+                        : "quorum allowed " + outages.size() + " outages of " + length + " in all, the longest during "
+                                + during));
+    }
+
+    /** The figures of the faults under which clients saw an outage. */
+    static Stream<FaultFigures> outages(StoredRun run) {
+        return run.measured().metrics().recovery().stream()
+                .filter(figures -> figures.outage() >= OUTAGE_NANOS_MIN
+                        || (figures.outage() >= OUTAGE_NANOS_MIN / 10
+                                && figures.inWindow().refused()
+                                                + figures.inWindow().indeterminate()
+                                        > 0));
+    }
+
+    static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+
+    /** A refusal is a result, but a run in which nothing else happened has tested no fault. */
+    static List<Result> refusedFaults(StoredRun run) {
+        List<Window> faults = run.faults().faults();
+        List<Window> refused =
+                faults.stream().filter(fault -> Refusals.count(fault) > 0).toList();
+        if (refused.isEmpty()) {
+            return List.of();
+        }
+        long count = refused.stream().mapToLong(Refusals::count).sum();
+        String clause = "a disruption budget refused " + count + (count == 1 ? " eviction" : " evictions") + " ("
+                + Names.some(refused.stream().map(Window::name).toList()) + ")";
+        return List.of(
+                faults.stream().allMatch(Refusals::isWhole)
+                        ? new Result.Doubt(Cause.FAULTS_REFUSED, "every fault was refused: " + clause)
+                        : new Result.Excuse(clause));
+    }
+}

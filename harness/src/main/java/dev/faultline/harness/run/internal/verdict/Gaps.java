@@ -1,0 +1,100 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.Topology.Group;
+import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.internal.AlertFigures;
+import dev.faultline.harness.store.internal.PrometheusRecord;
+import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.harness.store.internal.RulesWithoutSeries;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules that name what a VALID run has not checked. Workloads and checkers name their own gaps. */
+final class Gaps {
+    /** The kinds of fault that give a pod a successor, which has lost whatever was not on a persistent volume. */
+    private static final Pattern REPLACES_PODS = Pattern.compile("pod-(delete|evict)|rollout-.+|node-.+");
+
+    private Gaps() {}
+
+    /** Without an objective, a single success during a fault is enough, however long clients waited. */
+    static List<Result> availability(StoredRun run) {
+        if (!run.test().objectives().isEmpty()) {
+            return List.of();
+        }
+        OptionalLong longest =
+                Excuses.outages(run).mapToLong(FaultFigures::outage).max();
+        return gap("availability (no --objective"
+                + (longest.isPresent() ? "; the longest outage was " + Excuses.seconds(longest.getAsLong()) : "")
+                + ")");
+    }
+
+    /** Final reads go to the entry, so they cannot show a replica that has fallen behind. */
+    static List<Result> replicasBehindEntry(StoredRun run) {
+        Topology topology = run.test().topology();
+        if (topology.entry().isEmpty() || run.workload().replicas(run.options()).isEmpty()) {
+            return List.of();
+        }
+        boolean declaresData = topology.groups().stream().anyMatch(Group::hasData);
+        Set<Group> called = UnreachedGroups.called(topology);
+        List<String> replicas = topology.groups().stream()
+                .filter(group -> Collections.disjoint(group.nodes(), topology.entry()))
+                .filter(group -> group.hasData() || !declaresData)
+                .filter(group -> group.nodes().size() > 1 || (group.hasData() && !called.contains(group)))
+                .map(Group::name)
+                .toList();
+        return replicas.isEmpty()
+                ? List.of()
+                : gap("the replicas in " + Names.some(replicas) + " (they are behind the entry)");
+    }
+
+    static List<Result> podsNeverReplaced(StoredRun run) {
+        boolean replaced = run.faults().faults().stream()
+                .anyMatch(fault -> REPLACES_PODS.matcher(fault.kind()).matches() && !Refusals.isWhole(fault));
+        return run.test().provider().equals("kubernetes") && !replaced
+                ? gap("the loss of a pod (no pod was replaced; add --faults pod-delete)")
+                : List.of();
+    }
+
+    static List<Result> silentAlertRules(StoredRun run) {
+        Optional<AlertFigures> alerts = AlertFigures.read(run.folder());
+        if (alerts.isEmpty()) {
+            return List.of();
+        }
+        Set<String> fired = alerts.get().alerts().stream()
+                .filter(alert -> alert.fired() != null)
+                .map(AlertFigures.Alert::name)
+                .collect(Collectors.toSet());
+        List<String> withoutSeries = RulesWithoutSeries.read(run.folder());
+        Map<Boolean, List<String>> silent = alerts.get().prometheus().alertRules().stream()
+                .map(PrometheusRecord.Rule::name)
+                .distinct()
+                .filter(name -> !fired.contains(name))
+                .collect(Collectors.partitioningBy(withoutSeries::contains));
+        return Stream.of(true, false)
+                .flatMap(
+                        unmatched -> alertRules(
+                                silent.getOrDefault(unmatched, List.of()),
+                                unmatched ? "matched no series" : "never fired")
+                                .stream())
+                .toList();
+    }
+
+    private static List<Result> alertRules(List<String> names, String why) {
+        return names.isEmpty()
+                ? List.of()
+                : gap((names.size() == 1 ? "the alert rule " : "the alert rules ") + Names.some(names) + " (" + why
+                        + ")");
+    }
+
+    private static List<Result> gap(String phrase) {
+        return List.of(new Result.NotChecked(phrase));
+    }
+}

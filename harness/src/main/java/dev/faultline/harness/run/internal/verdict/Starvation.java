@@ -1,0 +1,105 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.Objective;
+import dev.faultline.harness.objective.Objectives;
+import dev.faultline.harness.objective.figure.RunFigures;
+import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.store.MetricsRecord.Outcome;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.CpuWait;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How long Faultline's own clients had to wait for a processor. That time is part of every latency and outage that they
+ * measure, although the system under test did not cause it.
+ *
+ * @param longest the longest wait in one second, in nanoseconds
+ * @param share the waits as a share of the run's time
+ */
+record Starvation(long longest, double share) {
+    private static final long LONGEST_MIN = 250_000_000L;
+    private static final double SHARE_MIN = 0.05;
+
+    /** On a machine this busy the system under test is starved too, so no timing means anything. */
+    private static final double SHARE_SEVERE = 0.25;
+
+    /** An operation can span the waits of two seconds, and the system under test waits too. */
+    private static final int MARGIN = 2;
+
+    /** The figures about data and about the nodes' own decisions, which a late client cannot change. */
+    private static final Set<Figure> NOT_TIMED_BY_CLIENTS = EnumSet.of(
+            Figure.LOST_WRITES,
+            Figure.RPO,
+            Figure.BACKUP_RPO,
+            Figure.BACKUP_LAG,
+            Figure.REFUSED,
+            Figure.FALSE_SUSPICIONS);
+
+    /** A single long wait does not move these. */
+    private static final Set<Figure> MEDIANS = EnumSet.of(Figure.P50, Figure.P50_ALL);
+
+    /** Empty if the clients got a processor when they needed one, or if that was not measured. */
+    static Optional<Starvation> of(StoredRun run) {
+        List<CpuWait> waits = StoredRun.lines(CpuWait.in(run.folder()), CpuWait.class);
+        long longest = waits.stream().mapToLong(CpuWait::nanos).max().orElse(0);
+        double time = waits.stream().mapToDouble(CpuWait::at).reduce(run.test().timeLimitSeconds() * 1e9, Math::max);
+        double share = Math.min(1, waits.stream().mapToDouble(CpuWait::nanos).sum() / time);
+        return longest >= LONGEST_MIN || share >= SHARE_MIN
+                ? Optional.of(new Starvation(longest, share))
+                : Optional.empty();
+    }
+
+    static List<Result> check(StoredRun run) {
+        return of(run).stream()
+                .<Result>map(starved -> new Result.Circumstance(Cause.CPU_STARVED, starved.sentence()))
+                .toList();
+    }
+
+    private String sentence() {
+        return String.format(
+                Locale.ROOT,
+                "Faultline itself was starved of CPU: its clients waited for a processor %.0f %% of the time, and up to %s at once",
+                100 * share,
+                Unit.DURATION.print((double) longest));
+    }
+
+    /** The same objectives, except that a miss which the waits can explain is undecided. */
+    Objectives against(Objectives objectives, RunFigures figures, TestRecord test) {
+        return new Objectives(objectives.outcomes().stream()
+                .map(outcome -> outcome.verdict().equals("invalid")
+                                && explains(Objective.parse(outcome.objective()), figures, test)
+                        ? new Outcome(
+                                outcome.objective(),
+                                "unknown",
+                                outcome.measured(),
+                                "objective " + outcome.objective() + " was missed with " + outcome.measured()
+                                        + ", but on a starved machine")
+                        : outcome)
+                .toList());
+    }
+
+    private boolean explains(Objective objective, RunFigures figures, TestRecord test) {
+        Optional<Figure> figure = objective.figure();
+        if (figure.filter(NOT_TIMED_BY_CLIENTS::contains).isPresent()) {
+            return false;
+        }
+        if (share >= SHARE_SEVERE || figure.isEmpty()) {
+            return share >= SHARE_SEVERE;
+        }
+        double miss = figure.get()
+                .worst(figures)
+                .map(worst -> Math.abs(worst.value() - objective.bound()))
+                .orElse(Double.MAX_VALUE);
+        return switch (figure.get().unit()) {
+            case DURATION -> miss <= MARGIN * (MEDIANS.contains(figure.get()) ? share * 1e9 : (double) longest);
+            case PERCENT -> miss <= MARGIN * share * 100;
+            case RATE -> miss <= MARGIN * share * objective.bound();
+            case COUNT -> test.opTimeoutSeconds() * 1e9 <= MARGIN * longest;
+        };
+    }
+}

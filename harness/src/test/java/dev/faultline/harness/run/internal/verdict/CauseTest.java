@@ -1,0 +1,84 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.harness.client.Service;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.Workload.Shape;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Generators;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.Recorded;
+import dev.faultline.harness.store.VerdictRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CauseTest {
+    private static final Path MANUAL = Path.of("../docs/results/verdicts.md");
+
+    @ParameterizedTest
+    @EnumSource
+    void every_cause_has_a_remedy_of_its_own_in_complete_sentences(Cause cause) {
+        assertThat(cause.remedy()).matches("[A-Z].{20,}\\.");
+        assertThat(Cause.values())
+                .filteredOn(other -> other.remedy().equals(cause.remedy()))
+                .containsExactly(cause);
+    }
+
+    /** A code that is renamed or added fails here, since scripts rely on the codes in the manual. */
+    @Test
+    void the_manual_lists_exactly_the_codes_that_there_are() throws IOException {
+        List<String> listed = Files.readAllLines(MANUAL).stream()
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(line -> Pattern.compile("[a-z][a-z-]+")
+                        .matcher(line.split("\\|")[1])
+                        .results())
+                .map(MatchResult::group)
+                .toList();
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(Cause.values()).map(Cause::code).toList());
+    }
+
+    private record Undecided(Unknown.Kind kind) implements Workload<Service> {
+        @Override
+        public Generator operations(Shape shape, Options options) {
+            return Generators.then();
+        }
+
+        @Override
+        public Checker checker(Options options) {
+            return any -> kind.because("no such thing was ever seen");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOTHING_TESTED, nothing-tested",
+        "NO_FINAL_READ, no-final-read",
+        "LIMIT, checker-limit",
+        "OTHER, undecided"
+    })
+    void the_cause_follows_from_the_kind_of_a_checkers_unknown_and_not_from_its_wording(
+            Unknown.Kind kind, String code) {
+        VerdictRecord plain = new VerdictRecord("unknown", "", List.of(), List.of(), List.of(), Map.of(), 0);
+        VerdictRecord verdict = new RecordedRun(
+                        Recorded.test(), Recorded.healthy().history(), Recorded.faults(), new Undecided(kind))
+                .apply(run -> Rules.check(run).addTo(plain));
+        assertThat(verdict.causes()).extracting(VerdictRecord.Reason::code).containsExactly(code);
+        assertThat(verdict.advice())
+                .contains("what to do (" + code + "): " + Cause.of(kind).remedy());
+    }
+}
