@@ -25,6 +25,7 @@ final class BrokenStore {
     static final Effect UNAVAILABLE = Effect.of(503);
 
     private static final int FEW = 3;
+    private static final int SOME = 10;
     private static final Duration RACE_WINDOW = Duration.ofSeconds(1);
 
     private final Defect defect;
@@ -35,8 +36,8 @@ final class BrokenStore {
     private final Map<String, List<Long>> opening = new TreeMap<>();
     private final Map<String, Effect> replies = new HashMap<>();
     private boolean restarted;
+    private boolean readSinceRestart;
     private boolean racing;
-    private int requests;
     private int chances;
     private int strikes;
 
@@ -49,26 +50,15 @@ final class BrokenStore {
         return strikes;
     }
 
-    /** Waits for more requests, so that a fault has load before and during it even on a busy machine. */
-    synchronized void awaitRequests(int count, Duration limit) {
-        int wanted = requests + count;
-        await(() -> requests >= wanted, limit);
-    }
-
     synchronized void restart() {
         restarted = true;
         List<Map<String, List<Long>>> log = log(0);
-        if (always(Defect.RESTART_ONLY) || log.size() <= FEW) {
-            return;
-        }
-        if (always(Defect.ACK_EARLY)) {
+        if (!always(Defect.RESTART_ONLY) && log.size() > FEW && always(Defect.ACK_EARLY)) {
             log.add(log.get(FEW));
         }
     }
 
     synchronized Effect handle(int replica, Request request) {
-        requests++;
-        notifyAll();
         if (request.is("open")) {
             opening.put(request.arguments().get(0), List.of(request.number(1)));
             return Effect.of(200);
@@ -100,13 +90,20 @@ final class BrokenStore {
     }
 
     private boolean refuses(Request request) {
-        if (request.is("read")) {
+        if (!request.writes()) {
             return always(Defect.STOPS_READS);
         }
-        return request.writes()
-                && (always(Defect.READ_ONLY)
-                        || (defect == Defect.MOSTLY_STALL && ++chances % 20 != 0 && always(defect))
-                        || ((request.is("cas") || request.is("enqueue")) && always(Defect.STOPS_ONE_WRITE)));
+        return switch (defect) {
+            case READ_ONLY -> always(defect);
+            case MOSTLY_STALL -> restarted && ++chances % 20 != 0 && always(defect);
+            case STOPS_ONE_WRITE -> (request.is("cas") || request.is("enqueue")) && always(defect);
+            case RELAPSES -> restarted && ++chances > SOME && always(defect);
+            case FILLS_UP -> ++chances > SOME && always(defect);
+            // A write must not hide the loss before a read has seen it.
+            case ACK_EARLY ->
+                restarted && !readSinceRestart && request.section().equals("register");
+            default -> false;
+        };
     }
 
     private Effect read(int replica, Request request) {
@@ -115,6 +112,10 @@ final class BrokenStore {
         }
         List<Map<String, List<Long>>> log = log(replica);
         int latest = log.size() - 1;
+        readSinceRestart = restarted;
+        if (log.get(latest).containsKey(key(request)) && sometimes(Defect.READS_NOTHING, request)) {
+            return effect(Map.of(), request);
+        }
         int shown = switch (defect) {
             case STALE_CACHE -> latest - latest % 10;
             case FROZEN_CACHE -> Math.min(latest, FEW);
@@ -156,6 +157,10 @@ final class BrokenStore {
         if (!List.of(0L).equals(changes.get(key(request))) && sometimes(Defect.FORGETS_KEY, request)) {
             latest(log).remove(key(request));
         }
+        List<Long> overwritten = log.get(log.size() - 2).get(key(request));
+        if (overwritten != null && sometimes(Defect.REPLAYS_WRITE, request)) {
+            commit(log, Map.of(key(request), overwritten));
+        }
         return sometimes(Defect.APPLIES_FAILED, request) ? UNAVAILABLE : effect;
     }
 
@@ -166,7 +171,7 @@ final class BrokenStore {
         BooleanSupplier changed = () -> changes.keySet().stream()
                 .anyMatch(key ->
                         !before.getOrDefault(key, List.of()).equals(latest(log).getOrDefault(key, List.of())));
-        strikes += await(changed, RACE_WINDOW) ? 1 : 0;
+        strikes += await(changed) ? 1 : 0;
         racing = false;
     }
 
@@ -212,9 +217,9 @@ final class BrokenStore {
                 && always(wanted);
     }
 
-    private boolean await(BooleanSupplier condition, Duration limit) {
+    private boolean await(BooleanSupplier condition) {
         Clock clock = Clock.system();
-        long deadline = clock.nanos() + limit.toNanos();
+        long deadline = clock.nanos() + RACE_WINDOW.toNanos();
         try {
             while (!condition.getAsBoolean() && clock.nanos() < deadline) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadline - clock.nanos());

@@ -8,7 +8,6 @@ import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,17 +64,20 @@ record Cell(Defect defect, String workload, Shape shape, int expected) {
         Path compose = Files.writeString(own.resolve("compose.yaml"), "name: store\n" + shape.compose + Request.CLIENT);
         Test test = CommandLine.populateCommand(new TestOptions(), arguments(compose))
                 .resolve(new Seed(1));
-        Clock clock = Clock.system();
+        LoadClock clock = new LoadClock();
         RunFolder folder = RunFolder.create(own, test.name(), clock.wall());
         BrokenStore store = new BrokenStore(defect);
-        new Runner(test, new StoreProvider(store, shape), folder, Progress.UNHEARD, clock, false).run();
+        Runner runner =
+                new Runner(test, new StoreProvider(store, shape, clock), folder, Progress.UNHEARD, clock, false);
+        runner.beforeLoad(() -> clock.holdFor(test.shape().timeLimit()));
+        runner.run();
         VerdictRecord verdict = new Judge(test.system(), test.workload(), test.options(), clock).judge(folder);
         return new Result(ExitCode.of(verdict.verdict()), store.strikes(), verdict.sentence(), folder.path());
     }
 
     private String[] arguments(Path compose) {
         List<String> words = new ArrayList<>(List.of("--system=" + compose, "--workload=" + workload, "--rate=100"));
-        words.add("--time-limit=" + (defect.needsRestart() ? "4s" : "3s"));
+        words.add("--time-limit=3s");
         // A broken store may use up these limits, and a correct one must never reach them.
         words.add("--op-timeout=" + (defect == Defect.STALL ? "3s" : "20s"));
         words.add("--recovery-time=" + (expected == ExitCode.VALID ? "60s" : "2s"));

@@ -22,9 +22,11 @@ enum Defect {
     /** No acknowledged write is applied after a restart. */
     NO_COMMIT_LATER("set set-full register counter queue unique-ids", "bank"),
     /** A restart loses all writes but the first few. */
-    ACK_EARLY("set set-full counter queue unique-ids", "bank"),
+    ACK_EARLY("set set-full register counter queue unique-ids", "bank"),
     /** One write is applied twice. */
     APPLIES_TWICE("set set-full counter queue", "bank"),
+    /** A write is applied again after later writes. */
+    REPLAYS_WRITE("register", ""),
     /** Replies are lost, and a request that is sent again is applied again. */
     IGNORE_KEY("set set-full counter queue", "bank"),
     /** A write is applied, but answered with a status that promises that it had no effect. */
@@ -46,6 +48,12 @@ enum Defect {
     FROZEN_CACHE("set set-full register counter", "bank"),
     /** Reads never show the latest write. */
     ONE_WRITE_BEHIND("set set-full register counter", "bank"),
+    /** A read finds no data. */
+    READS_NOTHING("set-full register counter bank", ""),
+    /** One read of a set has an element that nobody added. */
+    INVENTS_ELEMENT("set set-full", ""),
+    /** One read of a set has an element twice. */
+    REPEATS_ELEMENT("set set-full", ""),
     /** A read returns text instead of a number. */
     GARBLES_READ("", "set-full register counter bank"),
     /** One replica stops applying writes, and goes on answering reads. */
@@ -82,6 +90,8 @@ enum Defect {
     REORDERS_QUEUE("queue", ""),
     /** A dequeue leaves its element in the queue. */
     DELIVERS_TWICE("queue", ""),
+    /** A dequeue removes its element, and then fails. */
+    LOSES_DELIVERY("queue", ""),
     /** A dequeue reports that a queue with elements is empty. */
     FALSELY_EMPTY("queue", ""),
     /** An ID is issued a second time. */
@@ -93,8 +103,12 @@ enum Defect {
     MOSTLY_STALL("", Cell.ALL),
     /** After a restart, every compare-and-set and every enqueue fails. All other requests work. */
     STOPS_ONE_WRITE("", "register queue"),
-    /** After a restart, every read fails. */
-    STOPS_READS("", "set set-full register counter bank"),
+    /** After a restart, every read and every dequeue fails. */
+    STOPS_READS("", "set set-full register counter bank queue"),
+    /** After a restart, a few writes and probes work, and then all fail. */
+    RELAPSES("", Cell.ALL),
+    /** Without any fault, the first few writes and probes work, and then all fail. */
+    FILLS_UP("", Cell.ALL),
     /** Every write and every probe fails, from the start. */
     READ_ONLY("", Cell.ALL);
 
@@ -115,7 +129,7 @@ enum Defect {
     boolean needsRestart() {
         return switch (this) {
             case RESTART_ONLY, NO_COMMIT_LATER, ACK_EARLY, REJECTS_ALL_LATER -> true;
-            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS -> true;
+            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS, RELAPSES -> true;
             default -> false;
         };
     }

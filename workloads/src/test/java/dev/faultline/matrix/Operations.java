@@ -43,8 +43,7 @@ record Operations(Map<String, List<Long>> data, String key, Predicate<Defect> al
                 first > 1 && sometimes.test(Defect.REPEATS_ID)
                         ? Effect.value(1)
                         : Effect.value(first + 1).with(Map.of(key, List.of(first + 1)));
-            case "set add", "queue enqueue" ->
-                store(Stream.concat(held.stream(), Stream.of(value(request))).toList());
+            case "set add", "queue enqueue" -> store(append(held, value(request)));
             case "set read" -> page(held, request.arguments().size() > 1 ? (int) request.number(1) : 0);
             case "register read", "counter read" -> held.isEmpty() ? Effect.of(404) : Effect.value(first);
             case "register write" -> store(List.of(value(request)));
@@ -68,12 +67,26 @@ record Operations(Map<String, List<Long>> data, String key, Predicate<Defect> al
 
     private Effect page(List<Long> elements, int cursor) {
         int from = Math.min(cursor, elements.size());
+        if (from > 0 && sometimes.test(Defect.INVENTS_ELEMENT)) {
+            return lastPage(append(elements, 1_000_000_007), from);
+        }
+        if (from > 0 && sometimes.test(Defect.REPEATS_ELEMENT)) {
+            return lastPage(append(elements, elements.get(elements.size() - 1)), from);
+        }
         if (from > 0 || elements.size() <= FIRST_PAGE + 1) {
-            return Effect.value(elements.subList(from, elements.size()) + ", \"next\": null");
+            return lastPage(elements, from);
         }
         int next = FIRST_PAGE + (always.test(Defect.PAGES_SKIP) ? 1 : 0) - (always.test(Defect.PAGES_OVERLAP) ? 1 : 0);
         return Effect.value(
                 elements.subList(0, FIRST_PAGE) + ", \"next\": " + (always.test(Defect.PAGES_END_EARLY) ? null : next));
+    }
+
+    private static Effect lastPage(List<Long> elements, int from) {
+        return Effect.value(elements.subList(from, elements.size()) + ", \"next\": null");
+    }
+
+    private static List<Long> append(List<Long> numbers, long number) {
+        return Stream.concat(numbers.stream(), Stream.of(number)).toList();
     }
 
     private boolean rejectsAll() {
@@ -125,7 +138,7 @@ record Operations(Map<String, List<Long>> data, String key, Predicate<Defect> al
         if (size > 1 && always.test(Defect.REORDERS_QUEUE)) {
             return Effect.value(queue.get(size - 1)).with(Map.of(key, queue.subList(0, size - 1)));
         }
-        return Effect.value(queue.get(0))
+        return (sometimes.test(Defect.LOSES_DELIVERY) ? BrokenStore.UNAVAILABLE : Effect.value(queue.get(0)))
                 .with(sometimes.test(Defect.DELIVERS_TWICE) ? Map.of() : Map.of(key, queue.subList(1, size)));
     }
 }

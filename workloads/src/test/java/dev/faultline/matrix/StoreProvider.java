@@ -6,10 +6,8 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ManagedProcesses;
@@ -33,10 +31,9 @@ import org.jspecify.annotations.Nullable;
  * killed keeps its port, which another cell might take otherwise, and answers 503.
  */
 final class StoreProvider implements Provider, InvocationHandler {
-    private static final Duration WAIT_FOR_LOAD = Duration.ofSeconds(2);
-
     private final BrokenStore store;
     private final Shape shape;
+    private final LoadClock clock;
     private final List<Node> nodes = new ArrayList<>();
     private final List<StoreServer> servers = new ArrayList<>();
 
@@ -49,9 +46,10 @@ final class StoreProvider implements Provider, InvocationHandler {
     /** All that a run asks of its cluster. A proxy implements it, because a run needs few of these methods. */
     interface Containers extends Cluster, Guests, ManagedProcesses, InjectsFaults, Shell {}
 
-    StoreProvider(BrokenStore store, Shape shape) {
+    StoreProvider(BrokenStore store, Shape shape, LoadClock clock) {
         this.store = store;
         this.shape = shape;
+        this.clock = clock;
     }
 
     @Override
@@ -64,11 +62,20 @@ final class StoreProvider implements Provider, InvocationHandler {
         Containers cluster = (Containers)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Containers.class}, this);
         IntStream.range(0, count).forEach(index -> {
-            StoreServer server = new StoreServer(request -> route(index, request));
+            StoreServer server = new StoreServer(request -> serve(index, request));
             servers.add(server);
             nodes.add(new Node("n" + (index + 1), server.address().getHostString(), cluster, port -> server.address()));
         });
         return cluster;
+    }
+
+    private Effect serve(int index, Request request) {
+        clock.requestArrived();
+        Effect reply = route(index, request);
+        if (reply.equals(BrokenStore.NEVER)) {
+            clock.holdFor(Duration.ZERO); // Clients that wait for a reply send no more requests.
+        }
+        return reply;
     }
 
     private Effect route(int index, Request request) {
@@ -92,7 +99,7 @@ final class StoreProvider implements Provider, InvocationHandler {
                 Optional.ofNullable(running.get(arguments[0])).map(pid -> new SystemUnderTest.Process(pid, pid));
             case "ended" -> !running.containsKey(arguments[0]);
             case "exec" -> new Shell.Result(0, "LISTEN", ""); // The readiness check looks for a listening port.
-            case "inject" -> inject((Fault) arguments[0], (Field) arguments[1]);
+            case "inject" -> ((Fault) arguments[0]).inject((Field) arguments[1]);
             case "restore" -> List.of();
             case "environment" -> Map.of();
             case "fingerprint", "toString" -> name();
@@ -118,28 +125,5 @@ final class StoreProvider implements Provider, InvocationHandler {
             server.close();
         }
         return null;
-    }
-
-    /** The real fault, which also waits for requests before it begins and before it ends. */
-    private Injection inject(Fault fault, Field field) {
-        store.awaitRequests(20, WAIT_FOR_LOAD);
-        Injection kill = fault.inject(field);
-        return new Injection() {
-            @Override
-            public void observe() {
-                store.awaitRequests(running.isEmpty() ? 0 : 10, WAIT_FOR_LOAD);
-                kill.observe();
-            }
-
-            @Override
-            public void heal() {
-                kill.heal();
-            }
-
-            @Override
-            public Evidence evidence() {
-                return kill.evidence();
-            }
-        };
     }
 }
