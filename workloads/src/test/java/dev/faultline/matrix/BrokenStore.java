@@ -50,6 +50,10 @@ final class BrokenStore {
         return strikes;
     }
 
+    synchronized boolean awaitsRestart() {
+        return defect.needsRestart() && !restarted;
+    }
+
     synchronized void restart() {
         restarted = true;
         List<Map<String, List<Long>>> log = log(0);

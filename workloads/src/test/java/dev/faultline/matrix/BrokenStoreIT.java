@@ -41,7 +41,7 @@ class BrokenStoreIT {
 
     private static void check(Cell cell, Cell.Result result) {
         assertThat(result.exitCode())
-                .as("the exit code of %s: %s", cell, result)
+                .as("the exit code of %s (%s)", cell, result.verdict().sentence())
                 .isEqualTo(cell.expected());
         if (cell.defect() != Defect.NONE) {
             assertThat(result.strikes())

@@ -32,7 +32,7 @@ record Cell(Defect defect, String workload, Shape shape, int expected) {
      *
      * @param strikes how often the defect changed what the store did
      */
-    record Result(int exitCode, int strikes, String sentence, Path folder) {}
+    record Result(int exitCode, int strikes, VerdictRecord verdict) {}
 
     static List<Cell> all() {
         List<Cell> cells = new ArrayList<>();
@@ -72,12 +72,12 @@ record Cell(Defect defect, String workload, Shape shape, int expected) {
         runner.beforeLoad(() -> clock.holdFor(test.shape().timeLimit()));
         runner.run();
         VerdictRecord verdict = new Judge(test.system(), test.workload(), test.options(), clock).judge(folder);
-        return new Result(ExitCode.of(verdict.verdict()), store.strikes(), verdict.sentence(), folder.path());
+        return new Result(ExitCode.of(verdict.verdict()), store.strikes(), verdict);
     }
 
     private String[] arguments(Path compose) {
         List<String> words = new ArrayList<>(List.of("--system=" + compose, "--workload=" + workload, "--rate=100"));
-        words.add("--time-limit=3s");
+        words.add("--time-limit=" + (defect.needsRestart() ? "4s" : "3s"));
         // A broken store may use up these limits, and a correct one must never reach them.
         words.add("--op-timeout=" + (defect == Defect.STALL ? "3s" : "20s"));
         words.add("--recovery-time=" + (expected == ExitCode.VALID ? "60s" : "2s"));

@@ -26,6 +26,11 @@ final class LoadClock implements Clock {
         heldUntil = nanos() + load.toNanos();
     }
 
+    /** Whether at least this much of the load is left. */
+    synchronized boolean hasLeft(Duration rest) {
+        return heldUntil - nanos() >= rest.toNanos();
+    }
+
     synchronized void requestArrived() {
         nanos();
         creditNanos = Math.min(creditNanos + NANOS_PER_REQUEST, CREDIT_NANOS_MAX);

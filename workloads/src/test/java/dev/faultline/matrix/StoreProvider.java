@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * killed keeps its port, which another cell might take otherwise, and answers 503.
  */
 final class StoreProvider implements Provider, InvocationHandler {
+    /** If the restart has not come when only this much load is left, the clock waits for it. */
+    private static final Duration LOAD_AFTER_RESTART = Duration.ofMillis(2300);
+
     private final BrokenStore store;
     private final Shape shape;
     private final LoadClock clock;
@@ -70,7 +73,9 @@ final class StoreProvider implements Provider, InvocationHandler {
     }
 
     private Effect serve(int index, Request request) {
-        clock.requestArrived();
+        if (!store.awaitsRestart() || clock.hasLeft(LOAD_AFTER_RESTART)) {
+            clock.requestArrived();
+        }
         Effect reply = route(index, request);
         if (reply.equals(BrokenStore.NEVER)) {
             clock.holdFor(Duration.ZERO); // Clients that wait for a reply send no more requests.
