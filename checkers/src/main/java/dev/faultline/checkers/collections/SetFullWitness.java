@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which elements of a set are lost, are missing from a final read, were read twice, came from nowhere or were missing for a while, in this order. */
@@ -81,7 +82,8 @@ final class SetFullWitness implements Witness {
             int last = lost.getInt(lost.size() - 1);
             story.add("the last lost element: " + known(set, last));
             List<Operation> adds = lost.intStream().mapToObj(set::add).toList();
-            if (adds.get(0).node() != null) {
+            if (Words.areOnSeveralNodes(
+                    Stream.concat(adds.stream(), set.latestFirst().mapToObj(set::outline)))) {
                 story.add("they had been added on " + Words.byNode(adds));
             }
         }

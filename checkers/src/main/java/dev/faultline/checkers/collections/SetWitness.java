@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,9 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
             } else {
                 story.add(told(lost.get(0)) + " (the first lost element); " + told(lost.get(lost.size() - 1))
                         + " (the last lost element)");
-                story.add("the lost elements had been acknowledged by " + Words.byNode(lost));
+                if (Words.areOnSeveralNodes(Stream.concat(lost.stream(), finals.stream()))) {
+                    story.add("the lost elements had been acknowledged by " + Words.byNode(lost));
+                }
             }
             Operation first = finals.get(0);
             story.add(Words.all(finals.size(), "final read", "final reads")

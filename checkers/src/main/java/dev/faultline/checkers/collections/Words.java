@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who and when, as stories tell it. */
 final class Words {
@@ -48,6 +49,11 @@ final class Words {
         return counts.entrySet().stream()
                 .map(node -> node.getKey() + (counts.size() == 1 ? "" : " (" + node.getValue() + ")"))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** If all clients use one node, such as a load balancer, naming it would suggest that it is to blame. */
+    static boolean areOnSeveralNodes(Stream<Operation> operations) {
+        return operations.map(Operation::node).distinct().limit(2).count() > 1;
     }
 
     /** {@code 1,200}. */

@@ -12,6 +12,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,21 @@ class SetCheckerTest {
         assertThat(finding.verdict())
                 .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
                         "no read was answered after the last add had been acknowledged"));
+    }
+
+    @Test
+    void the_counterexample_for_duplicates_names_them_and_the_option_that_allows_them() {
+        History twice = History.of(all(added(0, 1), added(0, 2), read(0, 1L, 2L, 2L)));
+        Witness witness =
+                ((Invalid) new SetChecker().withoutDuplicates().freshReads().check(twice)).witness();
+        assertThat(witness.summary()).isEqualTo("one read contains 1 element more than once: 2");
+        assertThat(witness.story()).last().asString().endsWith("--option duplicates=yes");
+    }
+
+    @Test
+    void a_loss_does_not_blame_the_only_node_that_clients_use() {
+        assertThat(witness(all(added(0, 1), added(0, 2), read(0))).story())
+                .noneMatch(line -> line.contains("had been acknowledged by"));
     }
 
     @Test
@@ -159,6 +175,9 @@ class SetCheckerTest {
             assertThat(finding.verdict().word())
                     .as("seed %d %s", seed, history.events())
                     .isEqualTo(oracle.verdict());
+            assertThat(new SetChecker().withoutDuplicates().check(history).word())
+                    .as("seed %d", seed)
+                    .isEqualTo(oracle.duplicated ? "invalid" : oracle.verdict());
             assertThat(finding.details())
                     .as("seed %d %s", seed, history.events())
                     .containsEntry("lost", oracle.lost.size())

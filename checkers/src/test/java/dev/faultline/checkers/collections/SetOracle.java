@@ -16,6 +16,7 @@ final class SetOracle {
     final TreeSet<Long> unexpected = new TreeSet<>();
     final TreeSet<Long> recovered = new TreeSet<>();
     final boolean finallyRead;
+    final boolean duplicated;
 
     /** Acknowledged, and not in every final read. */
     final TreeSet<Long> missing = new TreeSet<>();
@@ -39,6 +40,10 @@ final class SetOracle {
                 .filter(rank -> invocationOf(events, rank) > lastAcknowledged)
                 .toList();
         finallyRead = !finals.isEmpty();
+        duplicated = reads.stream()
+                .map(rank -> (List<?>) Objects.requireNonNull(events.get(rank).value()))
+                .anyMatch(
+                        read -> read.stream().anyMatch(element -> read.indexOf(element) != read.lastIndexOf(element)));
         everyNodeAnswered = IntStream.range(lastAcknowledged + 1, events.size())
                 .filter(rank -> is(events.get(rank), EventType.INVOKE, "read"))
                 .allMatch(asked -> finals.stream().anyMatch(rank -> ofOneNode(events.get(rank), events.get(asked))));

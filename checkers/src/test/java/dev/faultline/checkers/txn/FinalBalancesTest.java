@@ -8,6 +8,7 @@ import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.checkers.txn.internal.TransferSubsets;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Fit;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
@@ -76,6 +77,12 @@ class FinalBalancesTest {
             return new BankChecker(balances.length, BALANCE).finalBalances(true).find(history());
         }
 
+        Finding wherePossible(boolean fresh) {
+            return new BankChecker(balances.length, BALANCE)
+                    .finalBalancesWherePossible(fresh)
+                    .find(history());
+        }
+
         String cause() {
             return ((Unknown) find().verdict()).cause();
         }
@@ -119,17 +126,30 @@ class FinalBalancesTest {
                     (outcome.equals("ok") ? succeeded : unknown).add(move);
                 }
             }
-            boolean allHidden = succeeded.stream().allMatch(move -> {
-                List<Move> doubled = new ArrayList<>(succeeded);
-                doubled.add(move);
-                return explained(ledger.balances, doubled, unknown);
-            });
+            long hidden = succeeded.stream()
+                    .filter(move -> {
+                        List<Move> doubled = new ArrayList<>(succeeded);
+                        doubled.add(move);
+                        return explained(ledger.balances, doubled, unknown);
+                    })
+                    .count();
+            boolean allHidden = hidden == succeeded.size();
             String expected =
                     !explained(ledger.balances, succeeded, unknown) ? "invalid" : allHidden ? "unknown" : "valid";
             assertThat(ledger.read("n1").find().verdict().word())
                     .as("seed %d", seed)
                     .isEqualTo(expected);
             seen.add(expected);
+
+            boolean matches = !expected.equals("invalid");
+            assertThat(ledger.wherePossible(true).verdict().word())
+                    .as("seed %d", seed)
+                    .isEqualTo(matches ? "valid" : "invalid");
+            Finding cautious = ledger.wherePossible(false);
+            assertThat(cautious.verdict().word()).as("seed %d", seed).isEqualTo(matches ? "valid" : "unknown");
+            assertThat(cautious.details().containsKey(Finding.NOT_CHECKED))
+                    .as("seed %d", seed)
+                    .isEqualTo(matches && 2 * hidden > succeeded.size());
         }
         assertThat(seen).hasSize(3);
     }
@@ -170,6 +190,57 @@ class FinalBalancesTest {
         apply(ledger.read("n1").balances, move, 1);
         assertThat(ledger.read("n2").cause()).contains("on some nodes but not on others");
         assertThat(ledger.read("n1").find().verdict()).isInstanceOf(Valid.class);
+    }
+
+    @Test
+    void one_node_that_is_behind_is_a_violation_only_where_reads_are_fresh() {
+        Move move = new Move(0, 1, 3);
+        Ledger ledger = new Ledger(2).transfer("ok", move, 0).read("n1");
+        assertThat(((Unknown) ledger.wherePossible(false).verdict()).kind()).isEqualTo(Unknown.Kind.MAY_BE_STALE);
+        apply(ledger.balances, move, 1);
+        ledger.read("n2");
+        assertThat(ledger.wherePossible(false).verdict()).isInstanceOf(Valid.class);
+        assertThat(ledger.wherePossible(true).verdict()).isInstanceOf(Invalid.class);
+    }
+
+    @Test
+    void too_many_unknown_transfers_leave_the_default_check_valid_and_say_so() {
+        Random random = new Random(1);
+        Ledger ledger = new Ledger(8);
+        for (int i = 0; i < 10_000; i++) {
+            ledger.transfer(i % 2 == 0 ? "ok" : "info", draw(random, 8), i % 2 == 0 ? 1 : random.nextInt(2));
+        }
+        Finding finding = new BankChecker(8, BALANCE)
+                .overdrafts()
+                .finalBalancesWherePossible(true)
+                .find(ledger.read("n1").history());
+        assertThat(finding.verdict()).isInstanceOf(Valid.class);
+        assertThat(finding.details().get(Finding.NOT_CHECKED))
+                .asString()
+                .contains("5,000 transfers of unknown outcome");
+    }
+
+    @Test
+    void a_bank_whose_balances_never_change_is_unknown_even_if_the_final_balances_are_not_checked() {
+        Move move = new Move(0, 1, 3);
+        for (BankChecker bank : List.of(new BankChecker(2, BALANCE), new BankChecker())) {
+            assertThat(Substance.check(
+                            bank,
+                            new Ledger(2)
+                                    .read("n1")
+                                    .transfer("ok", move, 0)
+                                    .read("n1")
+                                    .history()))
+                    .isInstanceOf(Unknown.class);
+            assertThat(Substance.check(
+                            bank,
+                            new Ledger(2)
+                                    .read("n1")
+                                    .transfer("ok", move, 1)
+                                    .read("n1")
+                                    .history()))
+                    .isInstanceOf(Valid.class);
+        }
     }
 
     @Test

@@ -103,7 +103,7 @@ public record Replicas(View view, Demand demand, boolean readsAgain) {
     public static List<String> notChecked(Options options) {
         List<String> gaps = new ArrayList<>();
         if (Demand.ANY.word().equals(options.all().get(FINAL_READS))) {
-            gaps.add("that replicas must agree in the end (--option final-reads=agree)");
+            gaps.add("whether the replicas end up equal (--option final-reads=agree)");
         }
         if ("no".equals(options.all().get(READ_REPLICAS.name()))) {
             gaps.add("the final state of every replica (--option read-replicas=yes)");

@@ -165,4 +165,9 @@ public final class AskedWorkload<S extends Service> implements Workload<S> {
     public Checker checker(Options options) {
         return workload.checker(options);
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return workload.notChecked(options);
+    }
 }

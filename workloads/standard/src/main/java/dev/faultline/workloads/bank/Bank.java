@@ -7,6 +7,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.txn.BankChecker;
@@ -56,7 +57,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     private static final Keyword FROM = Keyword.of("from");
     private static final Keyword TO = Keyword.of("to");
     private static final Keyword AMOUNT = Keyword.of("amount");
-    private static final String TOO_LITTLE = "the balance would be negative";
+    static final String TOO_LITTLE = "the balance would be negative";
     private static final Operation RUNNING = Operation.of("running");
     private static final String SAGAS = "sagas";
     private static final String FINAL_BALANCES = "final-balances";
@@ -249,7 +250,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
             case "read" -> Completion.ok(accounts.read());
             case "running" -> Completion.ok(accounts.running());
             case "transfer" -> {
-                Move move = move(invocation);
+                Move move = move(invocation.value());
                 yield accounts.transfer(move.from(), move.to(), move.amount())
                         ? Completion.ok(invocation.value())
                         : Completion.fail(invocation.value(), TOO_LITTLE);
@@ -258,8 +259,23 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
         };
     }
 
-    static Move move(Invocation invocation) {
-        Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(invocation.value());
+    /** The result of a read, by account number as text, because clients that speak JSON return it in that form. */
+    static Map<String, Long> balances(@Nullable Object read) {
+        Map<String, Long> balances = new HashMap<>();
+        if (read instanceof Map<?, ?> shown) {
+            shown.forEach((account, balance) -> {
+                if (balance instanceof Number money) {
+                    balances.put(
+                            account instanceof Keyword keyword ? keyword.name() : String.valueOf(account),
+                            money.longValue());
+                }
+            });
+        }
+        return balances;
+    }
+
+    static Move move(@Nullable Object argument) {
+        Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(argument);
         return new Move(
                 Math.toIntExact(number(transfer, FROM)),
                 Math.toIntExact(number(transfer, TO)),
@@ -305,9 +321,10 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     @Override
     public Checker checker(Options options) {
         BankChecker bank = new BankChecker(options.number("accounts"), balance(options)).sagas(checksSagas(options));
-        return finalBalances(options).equals(AUTO)
+        Checker base = finalBalances(options).equals(AUTO)
                 ? bank.finalBalancesWherePossible(readsAreFresh(options))
                 : bank.finalBalances(finalBalances(options).equals("yes"));
+        return new ExtendedChecker(base, RefusedTransfers::check, history -> Optional.empty());
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.faultline.workloads.bank;
 
 import static dev.faultline.checkers.txn.internal.TransferSubsets.QUICK_STEPS;
 
-import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.txn.internal.TransferSubsets;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
 import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
@@ -10,7 +9,6 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -35,7 +33,7 @@ record Ledger(List<Long> balances, @Nullable Unknowns unknown) implements Expect
         if (!invocation.function().equals("transfer")) {
             return this;
         }
-        Move move = Bank.move(invocation);
+        Move move = Bank.move(invocation.value());
         return switch (completion.outcome()) {
             case OK ->
                 new Ledger(TransferSubsets.without(balances, new Move(move.to(), move.from(), move.amount())), unknown);
@@ -47,16 +45,7 @@ record Ledger(List<Long> balances, @Nullable Unknowns unknown) implements Expect
     /** A read with a wrong total is a violation however stale it is, so there is nothing to wait for. */
     @Override
     public boolean isUnmetBy(@Nullable Object value) {
-        Map<String, Long> shown = new HashMap<>();
-        if (value instanceof Map<?, ?> read) {
-            read.forEach((account, balance) -> {
-                if (balance instanceof Number money) {
-                    shown.put(
-                            account instanceof Keyword keyword ? keyword.name() : String.valueOf(account),
-                            money.longValue());
-                }
-            });
-        }
+        Map<String, Long> shown = Bank.balances(value);
         List<Long> differences = IntStream.range(0, balances.size())
                 .mapToObj(account -> shown.getOrDefault(Integer.toString(account), 0L) - balances.get(account))
                 .toList();

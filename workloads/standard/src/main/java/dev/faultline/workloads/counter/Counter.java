@@ -22,6 +22,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.KeyGroups;
 import dev.faultline.workloads.register.Register;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ public final class Counter implements Workload<Counters> {
             return mix(repeat(READ), repeat(ADD));
         }
         Generator all = limit(options.number("ops-per-key"), mix(repeat(READ), repeat(ADD)));
-        return concurrentKeys(group(shape.nodes()), Long::toString, key -> all);
+        return concurrentKeys(KeyGroups.size(this, shape, options), Long::toString, key -> all);
     }
 
     /** Every client reads the counters of its group. */
@@ -133,7 +134,7 @@ public final class Counter implements Workload<Counters> {
         if (withinBounds(options)) {
             return eachThread(once(READ));
         }
-        return Register.readKeys(group(shape.nodes()), shape, options);
+        return Register.readKeys(KeyGroups.size(this, shape, options), shape, options);
     }
 
     @Override

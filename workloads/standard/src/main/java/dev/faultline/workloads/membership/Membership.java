@@ -173,6 +173,6 @@ public final class Membership implements Workload<Memberships> {
 
     @Override
     public Checker checker(Options options) {
-        return Register.linearizability().ignoring(CHANGES);
+        return Register.checkerIgnoring(CHANGES);
     }
 }

@@ -23,6 +23,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.KeyGroups;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,8 +34,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients enqueue unique values and dequeue them. As many clients share a queue as there are nodes. Once the cluster
- * has recovered they drain the queues, which reveals lost values. A dequeue from an empty queue succeeds with nil, and
+ * Clients enqueue unique values and dequeue them. One client of each node shares a queue, or several if there
+ * is a single node. Once the cluster has recovered they drain the queues, which reveals lost values. A dequeue from an empty queue succeeds with nil, and
  * that result is checked like any other.
  *
  * <p>A queue that redelivers messages ({@link BrokerQueues}) is checked differently. All clients share one queue, which
@@ -106,7 +107,8 @@ public final class Queue implements Workload<Queues> {
             return AtLeastOnce.operations();
         }
         Generator enqueues = repeat(turn -> new Operation("enqueue", turn.ordinal()));
-        return concurrentKeys(group(shape.nodes()), queues(shape), queue -> mix(enqueues, repeat(DEQUEUE)));
+        return concurrentKeys(
+                KeyGroups.size(this, shape, options), queues(shape, options), queue -> mix(enqueues, repeat(DEQUEUE)));
     }
 
     /** Every client dequeues until it has found its queue empty. */
@@ -116,11 +118,11 @@ public final class Queue implements Workload<Queues> {
             return AtLeastOnce.drain(shape);
         }
         Generator drain = Drain.of(untilOk(Objects::isNull, limit(DRAIN_MAX, repeat(DEQUEUE))));
-        return concurrentKeys(group(shape.nodes()), queues(shape), queue -> eachThread(drain));
+        return concurrentKeys(KeyGroups.size(this, shape, options), queues(shape, options), queue -> eachThread(drain));
     }
 
-    private List<String> queues(Shape shape) {
-        return IntStream.range(0, shape.clients() / group(shape.nodes()))
+    private List<String> queues(Shape shape, Options options) {
+        return IntStream.range(0, shape.clients() / KeyGroups.size(this, shape, options))
                 .mapToObj(Integer::toString)
                 .toList();
     }

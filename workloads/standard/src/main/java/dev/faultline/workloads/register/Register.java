@@ -29,6 +29,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.KeyGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,7 +60,6 @@ public final class Register implements Workload<Registers> {
     private static final int EXERCISED_KEYS_FROM = 2_000_000_000;
 
     private static final int FINAL_KEYS_MAX = 100;
-    private static final int CLIENTS_PER_KEY_MAX = 10;
 
     /** The intervals between operations are random, so a run may make a few more than its rate says. */
     private static final double RATE_MARGIN = 1.1;
@@ -156,20 +156,8 @@ public final class Register implements Workload<Registers> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        int group = clientsPerKey(shape, options);
+        int group = KeyGroups.size(this, shape, options);
         return onKeys(group, OldReplay.is(options) ? shape.nodes() : Math.max(2, group / 2), options);
-    }
-
-    /** With a single node, the largest group that divides the clients evenly, because more writers meet more often. */
-    private int clientsPerKey(Shape shape, Options options) {
-        if (shape.nodes() > 1 || OldReplay.is(options)) {
-            return group(shape.nodes());
-        }
-        int group = CLIENTS_PER_KEY_MAX;
-        while (group > 2 && shape.clients() % group != 0) {
-            group -= 2;
-        }
-        return group;
     }
 
     /**
@@ -191,7 +179,7 @@ public final class Register implements Workload<Registers> {
     /** Every client reads the keys of its group. This happens long after the last writes, so all reads must agree. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return readKeys(clientsPerKey(shape, options), shape, options);
+        return readKeys(KeyGroups.size(this, shape, options), shape, options);
     }
 
     /**
@@ -284,14 +272,22 @@ public final class Register implements Workload<Registers> {
 
     @Override
     public Checker checker(Options options) {
-        ExtendedChecker checker = ExtendedChecker.needing(
-                isRegular(options)
-                        ? Regularity.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE)
-                        : linearizability(),
+        return isRegular(options)
+                ? needingValues(Regularity.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE))
+                : checkerIgnoring(Set.of());
+    }
+
+    /** The default checker, for workloads that invoke these other functions as well. */
+    public static Checker checkerIgnoring(Set<String> functions) {
+        return needingValues(linearizability().ignoring(functions)).then(Refusals::check);
+    }
+
+    private static ExtendedChecker needingValues(Checker checker) {
+        return ExtendedChecker.needing(
+                checker,
                 call -> call.function().equals(CAS)
                         || (call.function().equals("read") && call.withoutKey().result() != null),
                 "no read returned a value");
-        return isRegular(options) ? checker : checker.then(Refusals::check);
     }
 
     private static boolean isRegular(Options options) {

@@ -3,22 +3,30 @@ package dev.faultline.workloads.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Workload.Shape;
+import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
+import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.workloads.VirtualClients;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The workload for ten virtual seconds on rows in memory. */
 class BankTest {
@@ -123,6 +131,43 @@ class BankTest {
                 });
         assertThat(operations.subList(operations.size() - SHAPE.clients(), operations.size()))
                 .allMatch(operation -> operation.function().equals("read"));
+    }
+
+    @Test
+    void the_final_reads_are_repeated_only_for_balances_that_a_stale_read_could_explain() throws Exception {
+        Expectation expected = workload.expectation(options)
+                .orElseThrow()
+                .after(new Invocation(0, 0, 0, "transfer", transfer(0, 1, 2)), Completion.ok(null))
+                .after(new Invocation(0, 0, 0, "transfer", transfer(1, 0, 1)), Completion.fail(null, "refused"))
+                .after(new Invocation(0, 0, 0, "transfer", transfer(2, 3, 1)), Completion.info(null, "timeout"));
+        assertThat(expected.isUnmetBy(Map.of(0L, 1L, 1L, 5L, 2L, 3L, 3L, 3L))).isFalse();
+        assertThat(expected.isUnmetBy(Map.of("0", 1L, "1", 5L, "2", 2L, "3", 4L)))
+                .isFalse();
+        assertThat(expected.isUnmetBy(accounts(false).read())).isTrue();
+        assertThat(expected.isUnmetBy(Map.of(0L, 1L, 1L, 3L, 2L, 3L, 3L, 3L)))
+                .as("a wrong total")
+                .isFalse();
+        assertThat(workload.expectation(options.with("final-reads", "linearizable")))
+                .isEmpty();
+        assertThat(workload.expectation(options.with(OldReplay.OPTION.name(), "0.3")))
+                .isEmpty();
+    }
+
+    private static Map<Keyword, Long> transfer(long from, long to, long amount) {
+        return Map.of(Keyword.of("from"), from, Keyword.of("to"), to, Keyword.of("amount"), amount);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, unknown", "4, valid"})
+    void a_bank_that_ends_by_refusing_transfers_that_it_could_pay_is_unknown(long amount, String verdict) {
+        List<Event> events = new ArrayList<>(List.of(
+                Event.invoke(0, "transfer", transfer(0, 1, 2)), Event.ok(0, "transfer", transfer(0, 1, 2)),
+                Event.invoke(0, "read", null), Event.ok(0, "read", Map.of(0L, 1L, 1L, 5L, 2L, 3L, 3L, 3L))));
+        for (int i = 0; i < 5; i++) {
+            events.add(Event.invoke(0, "transfer", transfer(2, 3, amount)));
+            events.add(Event.fail(0, "transfer", transfer(2, 3, amount)).withError(Bank.TOO_LITTLE));
+        }
+        assertThat(workload.checker(options).check(History.of(events)).word()).isEqualTo(verdict);
     }
 
     @Test

@@ -3,20 +3,24 @@ package dev.faultline.workloads.counter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.sanity.Stats;
+import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.harness.client.Counters;
 import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.workloads.VirtualClients;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CounterTest {
@@ -104,6 +108,31 @@ class CounterTest {
         assertThat(clients(false, 7).run().text())
                 .isEqualTo(clients(false, 7).run().text())
                 .isNotEqualTo(clients(false, 8).run().text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "11, 1", "20, 2"})
+    void clients_of_a_single_node_share_counters(int clients, int counters) {
+        Memory memory = new Memory(false);
+        Shape single = new Shape(1, clients, 100, Duration.ofSeconds(2));
+        assertThat(verdict(new VirtualClients<Counters>(WORKLOAD, single, Map.of(), node -> memory, 1)
+                        .run()
+                        .history()))
+                .isEqualTo("valid");
+        assertThat(memory.counters).hasSize(counters);
+    }
+
+    @Test
+    void a_counter_that_was_never_seen_above_zero_is_unknown() {
+        History history = History.of(
+                Event.invoke(0, "read", Arrays.asList("0", null)), Event.ok(0, "read", List.of("0", 0L)),
+                Event.invoke(0, "add", List.of("0", 1L)), Event.ok(0, "add", List.of("0", 1L)));
+        assertThat(Substance.check(WORKLOAD.checker(OPTIONS), history).word()).isEqualTo("unknown");
+        assertThat(Substance.check(
+                                WORKLOAD.checker(OPTIONS),
+                                clients(false, 1).run().history())
+                        .word())
+                .isEqualTo("valid");
     }
 
     @Test

@@ -3,9 +3,11 @@ package dev.faultline.workloads.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.sanity.Stats;
+import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Queues;
 import dev.faultline.harness.client.Workload.Shape;
@@ -14,6 +16,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.workloads.VirtualClients;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +108,33 @@ class QueueTest {
         Map<String, Stats.Counts> counts = Stats.count(history);
         assertThat(counts).containsOnlyKeys(WORKLOAD.functions());
         assertThat(counts.values()).allMatch(count -> count.ok() > 1000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void clients_of_a_single_node_share_queues(long seed) {
+        Memory memory = new Memory();
+        Shape single = new Shape(1, 20, 1000, Duration.ofSeconds(5));
+        assertThat(verdict(new VirtualClients<Queues>(WORKLOAD, single, Map.of(), node -> memory, seed)
+                        .run()
+                        .history()))
+                .isEqualTo("valid");
+        assertThat(memory.queues).hasSize(2);
+    }
+
+    @Test
+    void a_queue_that_never_delivers_is_unknown_even_if_a_lost_answer_could_explain_it() {
+        List<?> nothing = Arrays.asList("0", null);
+        History history = History.of(
+                Event.invoke(0, "enqueue", List.of("0", 1L)), Event.ok(0, "enqueue", List.of("0", 1L)),
+                Event.invoke(0, "dequeue", nothing), Event.info(0, "dequeue", nothing),
+                Event.invoke(1, "dequeue", nothing), Event.ok(1, "dequeue", nothing));
+        assertThat(Substance.check(WORKLOAD.checker(OPTIONS), history).word()).isEqualTo("unknown");
+        assertThat(Substance.check(
+                                WORKLOAD.checker(OPTIONS),
+                                clients(new Memory(), 1).run().history())
+                        .word())
+                .isEqualTo("valid");
     }
 
     @Test
