@@ -12,6 +12,8 @@ import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,23 +54,53 @@ class LateFaultTest {
         return new RunFolder(results.resolve("latest").toRealPath());
     }
 
-    @Test
-    void a_requested_kind_that_never_came_is_named() {
-        Terminal.Ended ended = Terminal.run(
-                "run",
-                "--system=single-leader",
-                "--nodes=3",
-                "--rate=10",
-                "--faults=kill=50,pause",
-                "--time-limit=20",
-                "--seed=2",
-                "--results=" + results);
+    private Terminal.Ended runRandom(String... arguments) {
+        return Terminal.run(Stream.concat(
+                        Stream.of("run", "--system=single-leader", "--nodes=3", "--seed=2", "--results=" + results),
+                        Stream.of(arguments))
+                .toArray(String[]::new));
+    }
 
-        assertThat(ended.out()).anyMatch(line -> line.endsWith("not injected: pause; raise --time-limit"));
+    private List<FaultsRecord.Window> faults() throws IOException {
+        return Json.read(folder().faults(), FaultsRecord.class).faults();
     }
 
     @Test
-    void a_requested_target_that_was_never_hit_is_named_in_every_report() throws IOException {
+    void the_load_goes_on_for_a_requested_kind_that_has_not_come_and_for_no_other() throws IOException {
+        Terminal.Ended ended = runRandom("--rate=10", "--faults=kill=50,pause", "--time-limit=20");
+
+        assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.VALID);
+        assertThat(ended.out())
+                .anyMatch(line -> line.contains("the time limit is reached before pause"))
+                .noneMatch(line -> line.contains("not injected"));
+        assertThat(faults()).extracting(FaultsRecord.Window::kind).containsExactly("kill", "kill", "pause");
+    }
+
+    @Test
+    void a_fault_in_the_extension_counts_for_objectives() throws IOException {
+        String[] pausesAll = {
+            "--rate=20", "--faults=slow=50,pause@all", "--time-limit=16", "--objective=outage<=4s", "--op-timeout=1s"
+        };
+        Terminal.Ended ended = runRandom(pausesAll);
+        assertThat(faults().get(faults().size() - 1).injectStart()).isGreaterThan(16_000_000_000L);
+        assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.INVALID);
+    }
+
+    @Test
+    void a_fault_that_does_not_fit_into_the_extension_makes_the_run_unknown() {
+        Terminal.Ended ended = runRandom(
+                "--rate=10",
+                "--faults=slow,pause,kill,partition",
+                "--fault-hold=200ms",
+                "--fault-interval=0s",
+                "--time-limit=1");
+
+        assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(ended.out()).anyMatch(line -> line.contains("not be injected within twice the time limit: pause"));
+    }
+
+    @Test
+    void without_the_extension_a_target_that_was_never_hit_is_named_in_every_report() throws IOException {
         Path junit = results.resolve("junit.xml");
         Terminal.Ended ended = Terminal.run(
                 "run",
@@ -76,6 +108,7 @@ class LateFaultTest {
                 "--nodes=3",
                 "--rate=10",
                 "--faults=kill@n1=50,kill@n2",
+                "--option=extend-load=no",
                 "--time-limit=20",
                 "--seed=2",
                 "--junit=" + junit,

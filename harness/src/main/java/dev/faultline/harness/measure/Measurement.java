@@ -9,6 +9,7 @@ import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ChargedLosses;
 import dev.faultline.harness.measure.history.ClientTime;
 import dev.faultline.harness.measure.history.LostWrites;
+import dev.faultline.harness.measure.internal.ClosingRanks;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Loss;
@@ -109,7 +110,8 @@ public record Measurement(
     }
 
     private static List<Operation> operations(History history, Conditions conditions) {
-        return conditions.isOpenLoop() ? Arrivals.of(history, conditions.dropped()) : history.operations();
+        return ClosingRanks.of(history)
+                .without(conditions.isOpenLoop() ? Arrivals.of(history, conditions.dropped()) : history.operations());
     }
 
     private CallTable calls(History history, List<Operation> operations, Conditions conditions) {

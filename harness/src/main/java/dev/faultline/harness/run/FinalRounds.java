@@ -2,6 +2,7 @@ package dev.faultline.harness.run;
 
 import dev.faultline.checkers.collections.ReplicaChecker.View;
 import dev.faultline.harness.client.Replicas;
+import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
 import dev.faultline.harness.generator.Context;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -60,40 +62,46 @@ record FinalRounds(
     /**
      * A whole run, which ends with the final operations of its workload.
      *
+     * @param shape the load that was sent; asked only once it has ended
      * @param run builds the run from its last phase
      */
-    static Generator ending(Test test, UnaryOperator<Generator> run) {
+    static Generator ending(Test test, Supplier<Shape> shape, UnaryOperator<Generator> run) {
         Optional<Expectation> expected = test.workload() instanceof ExpectsFinalState expects
                 ? expects.expectation(test.options())
                 : Optional.empty();
         return expected.isEmpty()
-                ? run.apply(of(test, value -> false))
-                : new Expecting(run.apply(Generators.then()), expected.get(), test);
+                ? run.apply(context -> of(test, shape.get(), value -> false).next(context))
+                : new Expecting(run.apply(Generators.then()), expected.get(), test, shape);
     }
 
     /** Follows the operations before the final ones, which the last phase of a run would not be told of. */
-    private record Expecting(Generator before, Expectation expected, Test test) implements Generator {
+    private record Expecting(Generator before, Expectation expected, Test test, Supplier<Shape> shape)
+            implements Generator {
         @Override
         public Next next(Context context) {
             Next next = before.next(context);
             if (!(next instanceof Next.Done)) {
-                return next.within(rest -> new Expecting(rest, expected, test));
+                return next.within(rest -> new Expecting(rest, expected, test, shape));
             }
             return context.free().equals(context.all())
-                    ? Generators.onClients(of(test, expected::isUnmetBy)).next(context)
+                    ? Generators.onClients(of(test, shape.get(), expected::isUnmetBy))
+                            .next(context)
                     : Next.awaitingCompletion(this);
         }
 
         @Override
         public Generator completed(Context context, Invocation invocation, Completion completion) {
             return new Expecting(
-                    before.completed(context, invocation, completion), expected.after(invocation, completion), test);
+                    before.completed(context, invocation, completion),
+                    expected.after(invocation, completion),
+                    test,
+                    shape);
         }
     }
 
     /** @param unexpected whether a value that was read is a reason to read again */
-    static Generator of(Test test, Predicate<@Nullable Object> unexpected) {
-        Generator round = test.workload().finalOperations(test.clientShape(), test.options());
+    static Generator of(Test test, Shape shape, Predicate<@Nullable Object> unexpected) {
+        Generator round = test.workload().finalOperations(shape, test.options());
         return test.workload()
                 .replicas(test.options())
                 .filter(Replicas::readsAgain)

@@ -21,9 +21,8 @@ record Load(Generator operations, @Nullable JsonLines dropped) implements AutoCl
     private static final Duration OVERSLEPT = Duration.ofMillis(5);
 
     /** @param nodes the nodes that clients stay with; empty if they move between nodes */
-    static Load of(Test test, boolean realTime, List<Node> nodes, RunFolder folder) {
+    static Load of(Test test, Generator operations, boolean realTime, List<Node> nodes, RunFolder folder) {
         Shape shape = test.clientShape();
-        Generator operations = test.workload().operations(shape, test.options());
         if (test.workload() instanceof AskedWorkload<?>) {
             return new Load(operations, null); // Operations that were asked for one by one have their own times.
         }

@@ -34,8 +34,9 @@ final class Phases {
         Generator operations = load.operations();
         return FinalRounds.ending(
                 test,
+                test::clientShape,
                 last -> of(
-                        test.plan().wantsAll() ? operations : faults.limit(operations, limit),
+                        test.plan().wantsAll() ? operations : faults.limit(operations, limit, now -> false),
                         test.plan(),
                         faults::operations,
                         limit,
@@ -44,7 +45,9 @@ final class Phases {
 
     /** What follows the load. */
     static Generator ending(Test test) {
-        return phases(onFaults(once(new Operation(RECOVER, null))), onClients(FinalRounds.of(test, value -> false)));
+        return phases(
+                onFaults(once(new Operation(RECOVER, null))),
+                onClients(FinalRounds.of(test, test.clientShape(), value -> false)));
     }
 
     static Generator of(Generator load, FaultPlan plan, Duration limit, Generator finalOperations) {

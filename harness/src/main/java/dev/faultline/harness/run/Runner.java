@@ -297,9 +297,10 @@ public final class Runner {
         }
         FaultProcess faults = new FaultProcess(
                 field, watch, this::quorum, test.plan(), test.recoveryTime(), folder, scheduler.origin());
+        LoadEnd end = new LoadEnd(test, faults, progress, driver != null);
+        List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         try (checks;
-                Load load =
-                        Load.of(test, execution.isRealTime(), routing == Routing.PINNED ? nodes : List.of(), folder);
+                Load load = Load.of(test, end.operations(), execution.isRealTime(), pinned, folder);
                 monitor;
                 HistoryRecorder recorder = new HistoryRecorder(
                         folder.history(), thread -> router.node(thread).name(), execution.isRealTime(), levels::told);
@@ -309,8 +310,8 @@ public final class Runner {
                 Clients clients = execution.clients(clients(router), test.opTimeout(), GRACE, scheduler)) {
             // A simulated history must not depend on the secrets of other systems that this process has read.
             Recorder told = execution.isRealTime()
-                    ? new MaskedErrors(heard, test.workload().answers())
-                    : heard;
+                    ? new MaskedErrors(end.counting(heard), test.workload().answers())
+                    : end.counting(heard);
             RoutedClients routed = new RoutedClients(router, test.shape().clients(), told, clients);
             Interpreter interpreter = new Interpreter(
                     scheduler, test.seed().fork("operations"), test.shape().clients(), routed, faultInvoker, routed);
@@ -320,13 +321,14 @@ public final class Runner {
             tick(scheduler, interpreter, recorder, faults, false);
             recorder.recordDueTimes(load::takeDue);
             if (driver == null) {
-                interpreter.run(Phases.of(test, load, faults));
+                interpreter.run(end.run(load));
             } else {
                 drive(driver, field, interpreter, router);
             }
             if (stopped) {
                 faultInvoker.healAndFinish();
             }
+            end.store(folder, stopped);
             tell(faults.record());
             observation.end();
             requests.collect(folder, scheduler.origin());

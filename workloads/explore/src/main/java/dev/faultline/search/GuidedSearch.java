@@ -14,6 +14,7 @@ import dev.faultline.sim.SimulationProvider;
 import dev.faultline.sweep.Outcome;
 import dev.faultline.sweep.RunWatch;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -212,15 +213,22 @@ public final class GuidedSearch implements RunWatch {
         notifyAll();
     }
 
-    /** The faults as they came; none when there were some that no schedule can have. */
+    /**
+     * The faults as they came before the time limit, since a schedule's load is not extended; none when there were some
+     * that no schedule can have.
+     */
     private List<Scheduled> executed(Test test, RunFolder folder) {
+        Duration limit = test.shape().timeLimit();
         try {
             return ScheduleFile.read(
-                    folder.schedule(),
-                    Faults.available(test.system()),
-                    space.nodes(),
-                    test.system(),
-                    test.shape().timeLimit());
+                            folder.schedule(),
+                            Faults.available(test.system()),
+                            space.nodes(),
+                            test.system(),
+                            limit.multipliedBy(2))
+                    .stream()
+                    .filter(fault -> fault.at().plus(fault.lead()).compareTo(limit) < 0)
+                    .toList();
         } catch (IllegalArgumentException e) {
             LOG.debug("the faults of {} are no schedule: {}", folder.path(), e.getMessage());
             return List.of();

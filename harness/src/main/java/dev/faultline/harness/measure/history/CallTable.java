@@ -3,6 +3,7 @@ package dev.faultline.harness.measure.history;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.measure.internal.ClosingRanks;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -83,7 +84,8 @@ public final class CallTable {
             long slowAfter,
             long limit) {
         boolean readsOnly = operations.stream().allMatch(o -> reads.contains(o.function()));
-        int loadRanks = recoveryRank(history);
+        int closing = ClosingRanks.of(history).from();
+        int loadRanks = closing >= 0 ? closing : recoveryRank(history);
         CallTable table = new CallTable(operations, slowAfter);
         for (int place = 0; place < operations.size(); place++) {
             Operation operation = operations.get(place);

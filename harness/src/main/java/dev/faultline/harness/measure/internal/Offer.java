@@ -19,6 +19,18 @@ public record Offer(Pacing pacing, List<DroppedRequest> dropped, Duration recove
         dropped = List.copyOf(dropped);
     }
 
+    /** The same offer for a load that went on past this time limit. A ramp that lasts to the limit still ends there. */
+    public Offer steadyAfter(Duration timeLimit) {
+        List<Pacing.Stage> stages = new ArrayList<>();
+        Duration left = timeLimit;
+        for (Pacing.Stage stage : pacing.stages()) {
+            Duration length = stage.length() == null ? left : stage.length();
+            stages.add(new Pacing.Stage(stage.from(), stage.to(), length));
+            left = left.minus(length);
+        }
+        return new Offer(new Pacing(stages, pacing.openLoop()), dropped, recoveryTime);
+    }
+
     /** @param start when the first stage began */
     public List<Burst> bursts(long start) {
         List<Burst> all = new ArrayList<>();

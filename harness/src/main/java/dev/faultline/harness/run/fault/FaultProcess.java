@@ -17,10 +17,13 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.LoadRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,13 +93,34 @@ public final class FaultProcess {
     }
 
     /**
+     * The faults that follow those of {@link #operations} if a requested kind is missing.
+     *
+     * @param announce is told the missing faults when the load goes on for them
+     */
+    public Extension extension(Duration timeLimit, Consumer<List<String>> announce) {
+        return new Extension(plan, injector, records, timeLimit, announce);
+    }
+
+    /**
      * The load up to its time limit. On real time it continues until an active gradual fault is healed: a rolling restart takes as long
      * as the system needs, and objectives would be met if its last steps met no load.
+     *
+     * @param needed whether the load must go on for another reason, at a moment after the time limit
      */
-    public Generator limit(Generator load, Duration timeLimit) {
-        return realTime
-                ? new Overtime(load, timeLimit.toNanos(), -1, () -> isGradualActive() || stepBeganInGradual)
-                : load.timeLimit(timeLimit);
+    public Generator limit(Generator load, Duration timeLimit, LongPredicate needed) {
+        LongPredicate gradual = now -> realTime && (isGradualActive() || stepBeganInGradual);
+        return new Overtime(load, timeLimit.toNanos(), -1, needed.or(gradual), false);
+    }
+
+    /** When the faults so far began and ended. */
+    public FaultTimes times() {
+        return records.times();
+    }
+
+    /** Whether the wait for recovery has ended in success. May be called from any thread. */
+    public boolean isRecovered() {
+        Recovery seen = records.recovery();
+        return seen != null && seen.recoveredAt() != null;
     }
 
     private boolean isGradualActive() {
@@ -145,7 +169,7 @@ public final class FaultProcess {
     }
 
     /**
-     * Performs {@code inject} or {@code heal} with a fault's number, or {@code recover}. A heal without a number
+     * Performs {@code inject} or {@code heal} with a fault's number, or {@code resume} or {@code recover}. A heal without a number
      * heals the latest active fault. Never throws: what goes wrong is an incident, and the run goes on to its end.
      */
     Completion perform(String function, @Nullable Object value) {
@@ -158,6 +182,7 @@ public final class FaultProcess {
                     (value == null ? active.latest() : active.find(number(value)))
                             .map(window -> healer.heal(window, ending))
                             .orElse("nothing to heal");
+                case LoadRecord.RESUME -> said(awaitRecovery());
                 case "recover" -> recover();
                 default -> throw new IllegalArgumentException("no fault function " + function);
             };
@@ -175,7 +200,16 @@ public final class FaultProcess {
         return Integer.parseInt(String.valueOf(value));
     }
 
+    /** After a closing load the system must be recovered once more, so that the final reads find its replicas in step. */
     private String recover() {
+        Recovery earlier = records.recovery();
+        Recovery seen = earlier == null ? awaitRecovery() : recoveryWatch.confirm(earlier, recoveryTime);
+        records.recovered(seen);
+        watch.check("at the end");
+        return said(seen);
+    }
+
+    private Recovery awaitRecovery() {
         ending = true;
         disarm();
         triggers.failures().forEach(records::fail);
@@ -186,7 +220,10 @@ public final class FaultProcess {
                 .orElse(null);
         Recovery seen = recoveryWatch.recover(healedAt, recoveryTime);
         records.recovered(seen);
-        watch.check("at the end");
+        return seen;
+    }
+
+    private static String said(Recovery seen) {
         return seen.recoveredAt() != null ? "recovered" : "not recovered: " + seen.detail();
     }
 

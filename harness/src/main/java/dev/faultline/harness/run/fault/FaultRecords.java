@@ -30,11 +30,12 @@ final class FaultRecords {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final Map<String, List<Integer>> variantsLeftOut;
     private final SegmentLog segments = new SegmentLog();
+    private final FaultTimes times = new FaultTimes();
 
     /** The index of the first window of the current or last group. Earlier windows no longer change. */
     private int groupStart;
 
-    private @Nullable Recovery recovery;
+    private volatile @Nullable Recovery recovery;
 
     FaultRecords(RunFolder folder, Topology topology, FaultPlan plan, Watch watch, long origin, boolean realTime) {
         this.variantsLeftOut = new ConcurrentSkipListMap<>(plan.variants());
@@ -55,6 +56,7 @@ final class FaultRecords {
     void begins(FaultWindow window, boolean startsGroup, Quorums quorums) {
         groupStart = startsGroup ? windows.size() : groupStart;
         windows.add(window);
+        times.begins(window.injectStart);
         variantsLeftOut.values().removeIf(numbers -> numbers.contains(window.planned.number()));
         segments.begins(window.planned.name(), window.fault, quorums, window.injectStart);
         Firing firing = window.firing;
@@ -71,6 +73,17 @@ final class FaultRecords {
     /** @param at when the heal was confirmed or given up */
     void healEnds(FaultWindow window, long at) {
         segments.ends(window.planned.name(), at);
+        times.ends(at);
+    }
+
+    FaultTimes times() {
+        return times;
+    }
+
+    /** Null until the wait for recovery has ended. */
+    @Nullable
+    Recovery recovery() {
+        return recovery;
     }
 
     void recovered(Recovery seen) {

@@ -69,6 +69,11 @@ final class Injector {
         }
     }
 
+    /** Notes that the load goes on until this time if a fault needs it. */
+    void extend(Duration end) {
+        loadEnd = end.toNanos();
+    }
+
     /** Injects the fault with this number, and returns what the history says about the step. */
     String inject(int number) {
         return triggers.take(number)

@@ -5,31 +5,39 @@ import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /**
- * A load that ends at its time limit, or as soon after it as it is no longer needed.
+ * A load that ends at its time limit, or as soon after it as it is no longer needed. It is done only when the load has
+ * been told of all its completions, so that a closing load can go on from there.
  *
  * @param beganNanos when it was first asked; negative before
- * @param needed may turn false only during an operation, whose completion makes the interpreter ask again
+ * @param needed whether the load is needed at a moment after the time limit
+ * @param ended whether no further operation begins
  */
-record Overtime(Generator load, long limitNanos, long beganNanos, BooleanSupplier needed) implements Generator {
+record Overtime(Generator load, long limitNanos, long beganNanos, LongPredicate needed, boolean ended)
+        implements Generator {
+    private static final long LOOK_AGAIN_NANOS = 100_000_000;
 
     @Override
     public Next next(Context context) {
-        long began = beganNanos < 0 ? context.now() : beganNanos;
+        long now = context.now();
+        long began = beganNanos < 0 ? now : beganNanos;
         long end = began + limitNanos;
-        if (context.now() >= end && !needed.getAsBoolean()) {
-            return Next.DONE;
+        Next next = ended || (now >= end && !needed.test(now))
+                ? Next.DONE
+                : load.next(context).within(rest -> new Overtime(rest, limitNanos, began, needed, false));
+        if (next instanceof Next.Pending pending) {
+            return new Next.Pending(
+                    pending.waiting(), Math.min(pending.askAgainNanos(), now < end ? end : now + LOOK_AGAIN_NANOS));
         }
-        Next next = load.next(context).within(rest -> new Overtime(rest, limitNanos, began, needed));
-        return context.now() < end && next instanceof Next.Pending pending
-                ? new Next.Pending(pending.waiting(), Math.min(pending.askAgainNanos(), end))
+        return next instanceof Next.Done && !context.free().equals(context.all())
+                ? Next.awaitingCompletion(new Overtime(load, limitNanos, began, needed, true))
                 : next;
     }
 
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
-        return new Overtime(load.completed(context, invocation, completion), limitNanos, beganNanos, needed);
+        return new Overtime(load.completed(context, invocation, completion), limitNanos, beganNanos, needed, ended);
     }
 }

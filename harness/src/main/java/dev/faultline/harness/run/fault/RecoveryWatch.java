@@ -91,6 +91,13 @@ final class RecoveryWatch {
         return new Recovery(from, recovered ? recoveredAt : null, field.system().recoveryCriterion(), detail);
     }
 
+    /** The earlier result, unless the system was recovered then and no longer is. */
+    Recovery confirm(Recovery earlier, Duration patience) {
+        return earlier.recoveredAt() == null || await(patience)
+                ? earlier
+                : new Recovery(earlier.healedAt(), null, earlier.criterion(), amiss);
+    }
+
     /** What is in force after everything was healed once more. */
     List<String> restore() {
         try {

@@ -13,6 +13,7 @@ import dev.faultline.harness.fault.internal.certificate.CertificateKind;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.option.internal.ExtendLoad;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
@@ -113,6 +114,9 @@ public record FaultWords(
         requireUse(Faults.names(drawn));
         requireTimeFor(shares, timeLimit);
         FaultPlan plan = FaultPlan.mixOf(shares, aims.plain(), interval, timeLimit, seed, overlap);
+        if (ExtendLoad.isOn(options)) {
+            plan = variants.withEach(plan, shares, aims.plain(), seed);
+        }
         return Chosen.of(variants.addTo(plan), drawn);
     }
 

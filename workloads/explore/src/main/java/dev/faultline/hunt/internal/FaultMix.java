@@ -1,6 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.option.internal.ExtendLoad;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import java.time.Duration;
@@ -143,6 +144,8 @@ record FaultMix(
             arguments.addAll(List.of("--faults", String.join(",", words), "--targets", String.join(",", targets)));
             arguments.addAll(List.of("--fault-hold", Amounts.text(hold), "--fault-interval", Amounts.text(interval)));
             arguments.addAll(List.of("--overlap", Integer.toString(overlap), "--safety-only"));
+            // A later round draws the faults for which this one has no time.
+            arguments.addAll(List.of("--option", ExtendLoad.OPTION.name() + "=no"));
         }
         return arguments;
     }

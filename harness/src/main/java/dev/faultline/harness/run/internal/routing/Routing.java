@@ -4,6 +4,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.ExtendLoad;
 import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -32,15 +33,15 @@ public enum Routing {
             "balanced");
 
     /**
-     * The options of a system and a workload, with {@code routing} and the option of an {@link OldReplay} if they are
-     * among the given names. A run that asks for neither therefore stores and shows no such option.
+     * The options of a system and a workload, with {@code routing}, {@code extend-load} and the option of an {@link
+     * OldReplay} if they are among the given names. A run that asks for none of them therefore stores and shows no such option.
      */
     public static List<Option> withOptionsOf(SystemUnderTest system, Workload<?> workload, Set<String> given) {
         boolean added = given.contains(OPTION.name()) && !isTaken(system, workload);
         return Stream.of(
                         declared(system, workload),
                         added ? Stream.of(OPTION) : Stream.<Option>empty(),
-                        Stream.of(OldReplay.OPTION).filter(option -> given.contains(option.name())))
+                        Stream.of(ExtendLoad.OPTION, OldReplay.OPTION).filter(option -> given.contains(option.name())))
                 .flatMap(options -> options)
                 .toList();
     }

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.measure.internal.ClosingRanks;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
@@ -42,8 +43,12 @@ final class LoadSpan {
         this.end = lastActivity < limit - pause ? lastActivity : Math.max(limit, lastInvocation);
     }
 
-    /** When the wait for recovery ended, which separates the load from the final reads. */
+    /** When the wait for recovery ended, which separates the load from a closing load and the final reads. */
     private static OptionalLong recovery(History history) {
+        int closing = ClosingRanks.of(history).from();
+        if (closing >= 0) {
+            return OptionalLong.of(history.event(closing).time());
+        }
         for (int rank = history.size() - 1; rank >= 0; rank--) {
             Event event = history.event(rank);
             if (!event.process().isClient() && "recover".equals(event.function())) {

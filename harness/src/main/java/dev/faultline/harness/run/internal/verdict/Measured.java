@@ -108,7 +108,7 @@ final class Measured {
     }
 
     private AlertAnalysis.Load load(@Nullable RateFigures rate) {
-        Offer offer = RunConditions.offer(test, folder);
+        Offer offer = run.offer();
         long start = run.history().operations().stream()
                 .mapToLong(Operation::invokedAt)
                 .min()
@@ -141,7 +141,7 @@ final class Measured {
                         system.slowAfter(),
                         levels,
                         () -> StoredRun.lines(folder.nodeMetrics(), NodeSample.class))
-                .with(RunConditions.offer(test, folder));
+                .with(run.offer());
         History service = run.service(history);
         Measurement measurement = measurement(history, models);
         return measurement

@@ -9,7 +9,13 @@ final class MissingFaults {
     private MissingFaults() {}
 
     static List<Result> check(StoredRun run) {
-        return check(run.test(), run.faults());
+        List<String> missing = run.load().missingFaults();
+        return missing.isEmpty() || run.faults().faults().isEmpty()
+                ? check(run.test(), run.faults())
+                : List.of(new Result.Doubt(
+                        Cause.FAULT_MISSING,
+                        "these faults were requested, but could not be injected within twice the time limit: "
+                                + String.join(", ", missing)));
     }
 
     static List<Result> check(TestRecord test, FaultsRecord faults) {

@@ -1,6 +1,15 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.run.internal.closing.ServiceTally;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.LoadRecord.Kind;
+import dev.faultline.harness.store.internal.LoadRecord.State;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** The rule that the system serves again once the faults are over. */
@@ -11,13 +20,78 @@ final class ServiceAfterFaults {
         if (run.isScripted()) {
             return List.of();
         }
-        Set<String> answers = run.workload().answers();
-        return UnexplainedErrors.finalOutage(run.service(), run.faults(), answers, run.failover())
-                .filter(outage -> run.mustServe())
-                .<Result>map(outage -> new Result.Doubt(Cause.OUTAGE_AFTER_FAULTS, outage))
-                .or(() -> UnexplainedErrors.unseenReturn(run.service(), run.faults(), answers, run.failover())
-                        .map(Result.Remark::new))
-                .stream()
+        List<Kind> kinds = run.load().kinds();
+        List<String> outages = !run.mustServe() ? List.of() : kinds == null ? withoutClosingLoad(run) : of(run, kinds);
+        if (!outages.isEmpty()) {
+            return Result.doubts(Cause.OUTAGE_AFTER_FAULTS, outages.stream());
+        }
+        List<Result> results = new ArrayList<>();
+        UnexplainedErrors.unseenReturn(
+                        run.service(), run.faults(), run.workload().answers(), run.failover())
+                .ifPresent(remark -> results.add(new Result.Remark(remark)));
+        if (kinds != null && !run.faults().faults().isEmpty()) {
+            kinds.stream()
+                    .filter(kind -> kind.state() == State.NOT_SENT)
+                    .forEach(kind ->
+                            results.add(new Result.NotChecked("no " + kind.name() + " was sent after the last fault")));
+        }
+        return results;
+    }
+
+    /** A system that did not recover gets no closing load, and has a cause of its own. */
+    private static List<String> of(StoredRun run, List<Kind> kinds) {
+        FaultsRecord.Recovery recovery = run.faults().recovery();
+        if (recovery == null || recovery.recoveredAt() == null) {
+            return List.of();
+        }
+        String within =
+                " within the recovery time of " + Amounts.plain(run.test().recoveryTimeSeconds()) + " s";
+        List<String> outages = kinds.stream()
+                .filter(kind -> kind.state() == State.NOT_SERVED)
+                .map(kind -> sentence(kind, within, run.faults()))
                 .toList();
+        return !outages.isEmpty()
+                ? outages
+                : UnexplainedErrors.totalOutage(
+                                run.service(), run.faults(), run.workload().answers())
+                        .stream()
+                        .toList();
+    }
+
+    /** Such a run may have ended at any moment of a recovery, so only a long outage counts. */
+    private static List<String> withoutClosingLoad(StoredRun run) {
+        Set<String> answers = run.workload().answers();
+        FaultsRecord faults = run.faults();
+        Optional<String> outage = UnexplainedErrors.finalOutage(run.service(), faults, answers, run.failover());
+        if (outage.isPresent() || faults.faults().isEmpty()) {
+            return outage.stream().toList();
+        }
+        ServiceTally tally =
+                new ServiceTally(answers, run.failover().plusNanos(UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX));
+        long firstFault =
+                faults.faults().stream().mapToLong(Window::injectStart).min().orElseThrow();
+        long lastHeal = UnexplainedErrors.lastHeal(faults);
+        long loadEnd = new LoadSpan(run.test(), run.history(), faults).end();
+        run.service().operations().stream()
+                .filter(operation -> operation.invokedAt() <= loadEnd && operation.completedAt() >= 0)
+                .forEach(operation -> tally.add(operation, firstFault, lastHeal));
+        return tally.lostForGood().stream()
+                .map(kind -> sentence(kind, "", faults))
+                .toList();
+    }
+
+    private static String sentence(Kind kind, String within, FaultsRecord faults) {
+        return String.format(
+                Locale.ROOT,
+                "%s was not served again at half its earlier share%s: %,d of the last %,d were served, but %,d of %,d %s;"
+                        + " the last error was: %s",
+                kind.name(),
+                within,
+                kind.lately().served(),
+                kind.lately().sent(),
+                kind.before().served(),
+                kind.before().sent(),
+                faults.faults().isEmpty() ? "at the start of the run" : "before the faults",
+                kind.lastError());
     }
 }

@@ -3,25 +3,25 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.run.internal.closing.ServiceTally;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds a kind of operation, such as writes, that stopped working for good while others, such as the final reads, succeed. */
 final class StalledOperations {
-    private static final Pattern WRITES = Pattern.compile(":?(w|append)");
-
     /** So many of the latest operations of a kind show whether a part of them still fails. */
     private static final int LATEST = 40;
 
@@ -45,7 +45,7 @@ final class StalledOperations {
         Map<List<String>, Set<String>> usualRefusals = new HashMap<>();
         for (Operation operation : history.operations()) {
             Reply reply = Reply.to(operation, answers);
-            String kind = kind(operation);
+            String kind = ServiceTally.kind(operation);
             String error = String.valueOf(operation.error());
             Set<String> usual = usualRefusals.computeIfAbsent(
                     List.of(String.valueOf(operation.node()), kind), any -> new HashSet<>());
@@ -60,18 +60,9 @@ final class StalledOperations {
         byKind.values().removeIf(attempts -> attempts.stream().noneMatch(Attempt::served));
     }
 
-    /** The function, except that transactions that write are a kind of their own. */
-    private static String kind(Operation operation) {
-        boolean writes = operation.argument() instanceof List<?> steps
-                && steps.stream()
-                        .anyMatch(step -> step instanceof List<?> parts
-                                && !parts.isEmpty()
-                                && WRITES.matcher(String.valueOf(parts.get(0))).matches());
-        return writes ? "writing " + operation.function() : operation.function();
-    }
-
     /**
      * A kind that never succeeded again, although the time without faults was long, or twice enough for a failover.
+     * Only a run without a closing load is checked in this way.
      *
      * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
@@ -79,15 +70,21 @@ final class StalledOperations {
         long excused = faults.isEmpty() ? 0 : failover.toNanos();
         for (Map.Entry<String, List<Attempt>> kind : byKind.entrySet()) {
             List<Attempt> errors = lastErrors(kind.getValue());
-            List<Long> spans = errors.stream()
-                    .collect(Collectors.groupingBy(this::healsBefore, Collectors.summarizingLong(Attempt::began)))
-                    .values()
-                    .stream()
-                    .map(times -> times.getMax() - times.getMin())
-                    .filter(span -> span > excused)
+            Collection<List<Attempt>> gaps = errors.stream()
+                    .collect(Collectors.groupingBy(this::healsBefore, TreeMap::new, Collectors.toList()))
+                    .values();
+            List<Long> unserved = gaps.stream()
+                    .map(gap -> unservedNanos(gap, kind.getValue()))
+                    .dropWhile(span -> span <= excused)
                     .toList();
-            long nanos = spans.stream().mapToLong(Long::longValue).sum();
-            if (spans.size() > 1 || nanos > UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX + excused) {
+            long nanos = unserved.size() > 1
+                    ? unserved.stream().mapToLong(Long::longValue).sum()
+                    : gaps.stream()
+                            .mapToLong(gap ->
+                                    gap.get(gap.size() - 1).began() - gap.get(0).began())
+                            .max()
+                            .orElse(0);
+            if (nanos > excused + (unserved.size() > 1 ? excused : UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX)) {
                 return Optional.of(String.format(
                         Locale.ROOT,
                         "no %s succeeded in its last %.1f s without a fault; the last one ended with: %s",
@@ -97,6 +94,24 @@ final class StalledOperations {
             }
         }
         return Optional.empty();
+    }
+
+    /** For how long these errors of one gap between faults show that their kind was not served. */
+    private long unservedNanos(List<Attempt> gap, List<Attempt> all) {
+        Attempt first = gap.get(0);
+        Operation last = gap.get(gap.size() - 1).operation();
+        long from = faults.stream()
+                .filter(fault -> isHealed(fault, first))
+                .map(Window::healEnd)
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .filter(heal -> all.stream().noneMatch(attempt -> attempt.served() && attempt.began() >= heal))
+                .orElse(first.began());
+        return faults.stream()
+                        .mapToLong(Window::injectStart)
+                        .filter(start -> start > last.invokedAt())
+                        .reduce(Math.max(last.invokedAt(), last.completedAt()), Math::min)
+                - from;
     }
 
     /** The errors after the last success that began while no fault was active. */

@@ -6,17 +6,20 @@ import dev.faultline.checkers.history.Recovered;
 import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.measure.internal.Offer;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.judge.Earlier;
 import dev.faultline.harness.run.judge.HistoryWindow;
 import dev.faultline.harness.run.judge.ReplicaVerdict;
+import dev.faultline.harness.run.judge.RunConditions;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +41,8 @@ public final class StoredRun {
     private final Workload<?> workload;
     private final Options options;
     private final RunFolder folder;
+    private final TestRecord asked;
+    private final LoadRecord load;
     private final TestRecord test;
     private final FaultsRecord faults;
     private final Earlier earlier;
@@ -59,7 +64,9 @@ public final class StoredRun {
         this.workload = workload;
         this.options = options;
         this.folder = folder;
-        test = Json.read(folder.test(), TestRecord.class);
+        asked = Json.read(folder.test(), TestRecord.class);
+        load = LoadRecord.read(folder);
+        test = load.extend(asked);
         faults = Files.exists(folder.faults())
                 ? Json.read(folder.faults(), FaultsRecord.class)
                 : new FaultsRecord(List.of(), null, List.of());
@@ -106,8 +113,23 @@ public final class StoredRun {
         return folder;
     }
 
+    /** The test. If its load was extended for a missing fault, its time limit is the end of that load. */
     public TestRecord test() {
         return test;
+    }
+
+    /** How the load ended. */
+    LoadRecord load() {
+        return load;
+    }
+
+    /** How the run offered its load; null for a closed loop at a constant rate. */
+    @Nullable
+    Offer offer() {
+        Offer offer = RunConditions.offer(test, folder);
+        return offer == null || load.extendedTo() == null
+                ? offer
+                : offer.steadyAfter(Duration.ofNanos(Math.round(asked.timeLimitSeconds() * 1e9)));
     }
 
     public FaultsRecord faults() {

@@ -42,7 +42,8 @@ final class UnexplainedErrors {
                 .or(() -> new StalledOperations(history, faults, answers).outage(failover));
     }
 
-    private static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
+    /** An outage of all operations, the final ones included. */
+    static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
         long healed = lastHeal(faults);
         List<Operation> served = servedAfter(healed, history, answers);
         long since = served.stream().mapToLong(Operation::completedAt).reduce(healed, Math::max);

@@ -147,9 +147,18 @@ class UnexplainedErrorsTest {
     void writes_that_stay_away_through_two_gaps_between_faults_are_an_outage() {
         FaultsRecord faults = Recorded.faults(Recorded.proved(), pause(6_500, 7_000), pause(11_500, 12_000));
         assertThat(finalOutage(readOnlyUntil(12_500).history(), faults, Set.of()))
-                .hasValueSatisfying(cause -> assertThat(cause).contains("no write succeeded in its last 8.0 s"));
+                .hasValueSatisfying(cause -> assertThat(cause).contains("no write succeeded in its last 8.3 s"));
         assertThat(finalOutage(
                         readOnlyUntil(12_500).write(0, 6_700, 6_710, "a", 3).history(), faults, Set.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void writes_that_fail_through_one_gap_and_then_to_the_end_are_an_outage() {
+        FaultsRecord faults = Recorded.faults(Recorded.proved(), pause(6_500, 7_000));
+        assertThat(finalOutage(readOnlyUntil(9_500).history(), faults, Set.of()))
+                .isPresent();
+        assertThat(finalOutage(readOnlyUntil(7_500).history(), faults, Set.of()))
                 .isEmpty();
     }
 

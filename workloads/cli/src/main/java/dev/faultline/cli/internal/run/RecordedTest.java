@@ -1,9 +1,11 @@
 package dev.faultline.cli.internal.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.replay.ReplayRecord;
 import dev.faultline.shrink.Candidate;
@@ -49,6 +51,12 @@ final class RecordedTest {
             return Optional.empty();
         }
         TestOptions options = by(schedule, recorded.words());
+        Duration limit = Amounts.duration("--time-limit", options.timeLimit);
+        for (JsonNode fault : Json.read(schedule, JsonNode.class).path("faults")) {
+            if (fault.path("atMillis").asLong() >= limit.toMillis()) {
+                options.timeLimit = Amounts.text(limit.multipliedBy(2)); // The load was extended for this fault.
+            }
+        }
         return Optional.of(options.resolve(options.seed()));
     }
 

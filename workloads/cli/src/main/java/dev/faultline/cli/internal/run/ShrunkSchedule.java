@@ -17,6 +17,7 @@ import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.shrink.FewerFaults;
@@ -59,7 +60,7 @@ final class ShrunkSchedule {
      */
     ShrunkSchedule(RunFolder run, ClassPathOption classPath, Path results, Console console, Duration budget) {
         this.run = run;
-        this.recorded = Json.read(run.test(), TestRecord.class);
+        this.recorded = LoadRecord.read(run).extend(Json.read(run.test(), TestRecord.class));
         this.words = classPath.in(RecordedTest.words(recorded.variables().inner(recorded.command())));
         this.harm = Harm.of(Json.read(run.verdict(), VerdictRecord.class));
         this.results = results;
@@ -69,7 +70,7 @@ final class ShrunkSchedule {
 
     /** Whether fewer faults or shorter ones were found to be enough, or all are needed. */
     boolean shrink() throws InterruptedException {
-        TestOptions options = RecordedTest.by(run.schedule(), words);
+        TestOptions options = by(run.schedule());
         ProviderSource source = options.source();
         Test whole = options.resolve(new Seed(recorded.seed()));
         requireSameVariables(whole);
@@ -95,6 +96,15 @@ final class ShrunkSchedule {
         return Optional.ofNullable(smallestRun);
     }
 
+    /** The load of a schedule is never extended, so its time limit must cover the load that was recorded. */
+    private TestOptions by(Path schedule) {
+        TestOptions options = RecordedTest.by(schedule, words);
+        if (LoadRecord.read(run).extendedTo() != null) {
+            options.timeLimit = Long.toString((long) Math.ceil(recorded.timeLimitSeconds()));
+        }
+        return options;
+    }
+
     private boolean over() {
         return stopped || clock.nanos() >= end;
     }
@@ -102,7 +112,7 @@ final class ShrunkSchedule {
     private boolean fails(List<Scheduled> faults, ProviderSource source, Provider provider)
             throws InterruptedException {
         tries++;
-        TestOptions options = RecordedTest.by(written(faults), words);
+        TestOptions options = by(written(faults));
         // A shorter run would cut off stages of the rate or the backup, and would make a ramp steeper.
         if (recorded.rateShape() == null && options.backupAt == null) {
             options.timeLimit = seconds(faults);

@@ -92,7 +92,9 @@ public final class TestOptions {
             names = "--time-limit",
             defaultValue = "60",
             paramLabel = "TIME",
-            description = "How long the clients run. Default: ${DEFAULT-VALUE} s.")
+            description =
+                    "How long the clients run. They go on for up to as long again if a requested fault has not come"
+                            + " yet. Default: ${DEFAULT-VALUE} s.")
     String timeLimit = "60";
 
     @CommandLine.Option(
@@ -177,8 +179,8 @@ public final class TestOptions {
             names = "--recovery-time",
             defaultValue = "60s",
             paramLabel = "TIME",
-            description = "How long the cluster may take to recover after the last fault is healed. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "How long the cluster may take after the last fault to recover and to serve every kind of"
+                    + " operation again. Default: ${DEFAULT-VALUE}.")
     String recoveryTime = "60s";
 
     @CommandLine.Option(

@@ -1,0 +1,142 @@
+package dev.faultline.harness.run.fault;
+
+import static dev.faultline.harness.generator.Generators.sleep;
+import static dev.faultline.harness.generator.Generators.synchronize;
+import static dev.faultline.harness.generator.Generators.then;
+
+import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.generator.Context;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Next;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Injects the requested faults for which the plan ran out of time, one of each, and keeps the load going for them up to
+ * twice the time limit. It has state, and runs on the scheduler's thread.
+ */
+public final class Extension {
+    private final FaultPlan plan;
+    private final Injector injector;
+    private final FaultRecords records;
+    private final Duration end;
+    private final Consumer<List<String>> announce;
+
+    /** The numbers of the plan's faults, by requested kind or variant. */
+    private final Map<String, List<Integer>> requested = new LinkedHashMap<>();
+
+    private final Set<Integer> tried = new HashSet<>();
+    private @Nullable Long extendedTo;
+    private List<String> awaited = List.of();
+    private boolean injecting;
+    private boolean over;
+
+    /** @param announce is told the faults for which the load goes on, once */
+    Extension(
+            FaultPlan plan,
+            Injector injector,
+            FaultRecords records,
+            Duration timeLimit,
+            Consumer<List<String>> announce) {
+        this.plan = plan;
+        this.injector = injector;
+        this.records = records;
+        this.end = timeLimit.multipliedBy(2);
+        this.announce = announce;
+        requested.putAll(plan.variants());
+        Set<Integer> ofVariants = new HashSet<>();
+        plan.variants().values().forEach(ofVariants::addAll);
+        plan.faults().stream()
+                .filter(entry -> !ofVariants.contains(entry.number()))
+                .forEach(entry -> requested
+                        .computeIfAbsent(entry.kind(), any -> new ArrayList<>())
+                        .add(entry.number()));
+    }
+
+    /** The requested kinds and variants of which no fault has begun. */
+    public List<String> missing() {
+        Set<Integer> begun = new HashSet<>();
+        records.windows().forEach(window -> begun.add(window.planned.number()));
+        return requested.entrySet().stream()
+                .filter(word -> word.getValue().stream().noneMatch(begun::contains))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** When the load ended; null if it did not go on for a missing fault. */
+    public @Nullable Long extendedTo() {
+        return extendedTo;
+    }
+
+    /** Whether the load must go on at this moment, which lies after the time limit. */
+    public boolean needsLoad(long now) {
+        boolean needed = !over
+                && now < end.toNanos()
+                && (injecting || extendedTo != null || !missing().isEmpty());
+        if (needed) {
+            if (extendedTo == null) {
+                announce.accept(injecting ? awaited : missing());
+            }
+            extendedTo = now;
+        }
+        return needed;
+    }
+
+    /** The steps of the fault thread that follow those of the plan. */
+    public Generator operations() {
+        return synchronize(this::next);
+    }
+
+    private Next next(Context context) {
+        List<String> missing = missing();
+        for (FaultGroup group : missing.isEmpty() ? List.<FaultGroup>of() : FaultGroup.of(plan)) {
+            FaultGroup wanted = wanted(group, missing);
+            if (!wanted.steps().isEmpty() && fits(wanted.first(), context.now())) {
+                awaited = injecting ? awaited : missing;
+                injecting = true;
+                injector.extend(end);
+                wanted.entries().forEach(entry -> tried.add(entry.number()));
+                Generator steps = Interleaving.of(wanted, injector::untilHeal, end, Duration.ZERO);
+                return then(sleep(plan.gap()), steps, operations()).next(context);
+            }
+        }
+        // The load goes on for one more gap, in which the recovery from the last fault can be measured.
+        long left = Math.max(0, end.toNanos() - context.now());
+        Duration rest = Duration.ofNanos(injecting ? Math.min(left, plan.gap().toNanos()) : 0);
+        return then(sleep(rest), this::finish).next(context);
+    }
+
+    private Next finish(Context context) {
+        over = true;
+        extendedTo = extendedTo == null ? null : (Long) Math.min(context.now(), end.toNanos());
+        return Next.DONE;
+    }
+
+    /** The first fault of the group for each missing word. */
+    private FaultGroup wanted(FaultGroup group, List<String> missing) {
+        Set<Integer> numbers = new HashSet<>();
+        for (String word : missing) {
+            group.entries().stream()
+                    .map(PlanEntry::number)
+                    .filter(number -> !tried.contains(number)
+                            && requested.getOrDefault(word, List.of()).contains(number))
+                    .findFirst()
+                    .ifPresent(numbers::add);
+        }
+        return new FaultGroup(group.steps().stream()
+                .filter(step -> numbers.contains(step.entry().number()))
+                .toList());
+    }
+
+    private boolean fits(PlanEntry entry, long now) {
+        return now + plan.gap().plus(entry.lead()).plus(entry.hold()).toNanos() <= end.toNanos();
+    }
+}

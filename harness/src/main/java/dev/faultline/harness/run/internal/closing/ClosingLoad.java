@@ -1,0 +1,213 @@
+package dev.faultline.harness.run.internal.closing;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.generator.Context;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Next;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.run.fault.FaultTimes;
+import dev.faultline.harness.store.internal.LoadRecord;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * More of the workload's operations after the recovery, until each kind of operation is seen to be served again. It
+ * counts the whole load, so that a run which already has that evidence needs no closing load.
+ *
+ * <p>Unlike most generators, this one has state. Every operation that it returns must be invoked.
+ */
+public final class ClosingLoad implements Generator {
+    /** How long the load goes on only because a kind was rarely sent. */
+    private static final long PATIENCE_NANOS = 1_500_000_000;
+
+    /** For so long operations come faster than a slow test sends them, so that a healthy run ends soon. */
+    private static final long FAST_NANOS = 5_000_000_000L;
+
+    private static final double RATE_MAX = 200;
+
+    private final ServiceTally tally;
+    private final Set<String> servedLocally;
+    private final Workload.Shape shape;
+    private final FaultTimes faults;
+    private final long recoveryNanos;
+
+    /** The operations that are not counted yet, in the order of their invocation. */
+    private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
+
+    private final Attempt[] latestOfThread;
+    private Generator operations;
+    private long sent;
+    private long began;
+    private long deadline;
+    private long due;
+    private boolean exhausted;
+    private boolean over;
+
+    private static final class Attempt {
+        @Nullable
+        Operation completed;
+    }
+
+    /** @param operations those of the workload, without a pace */
+    public ClosingLoad(
+            Workload<?> workload,
+            Generator operations,
+            Workload.Shape shape,
+            FaultTimes faults,
+            Duration recoveryTime) {
+        this.tally = new ServiceTally(workload.answers(), recoveryTime);
+        this.servedLocally = workload.servedLocally();
+        this.operations = operations;
+        this.shape = shape;
+        this.faults = faults;
+        this.recoveryNanos = recoveryTime.toNanos();
+        this.latestOfThread = new Attempt[shape.clients()];
+    }
+
+    /** The workload's operations for the load. The closing load goes on where they were at their last completion. */
+    public Generator operations() {
+        return new Followed(operations, this);
+    }
+
+    private record Followed(Generator inner, ClosingLoad closing) implements Generator {
+        @Override
+        public Next next(Context context) {
+            return inner.next(context).within(rest -> new Followed(rest, closing));
+        }
+
+        @Override
+        public Generator completed(Context context, Invocation invocation, Completion completion) {
+            closing.operations = inner.completed(context, invocation, completion);
+            return new Followed(closing.operations, closing);
+        }
+    }
+
+    /** Must be told of every invocation of the run. */
+    public void countInvocation(Invocation invocation) {
+        if (counts(invocation)) {
+            latestOfThread[invocation.thread()] = new Attempt();
+            attempts.add(latestOfThread[invocation.thread()]);
+        }
+    }
+
+    private boolean counts(Invocation invocation) {
+        return !over && invocation.thread() != Context.FAULTS && !servedLocally.contains(invocation.function());
+    }
+
+    /** Must be told of every completion of the run. */
+    public void countCompletion(Invocation invocation, long nanos, Completion completion) {
+        if (!counts(invocation)) {
+            return;
+        }
+        latestOfThread[invocation.thread()].completed = new Operation(
+                ProcessId.client(invocation.process()),
+                invocation.function(),
+                invocation.value(),
+                null,
+                Outcome.valueOf(completion.outcome().name()),
+                0,
+                1,
+                invocation.nanos(),
+                nanos,
+                null,
+                completion.error());
+        while (!attempts.isEmpty()) {
+            Operation oldest = attempts.element().completed;
+            if (oldest == null) {
+                return;
+            }
+            attempts.remove();
+            // Until a fault comes, the first quarter of the run shows how the system usually serves.
+            long quarter = shape.timeLimit().toNanos() / 4;
+            tally.add(oldest, faults.firstBegan().orElse(quarter), healedAt());
+        }
+    }
+
+    private long healedAt() {
+        return faults.firstBegan().isPresent()
+                ? faults.lastHealed()
+                : shape.timeLimit().toNanos() / 4;
+    }
+
+    /**
+     * The kinds of operation for which a closing load is needed. To be asked once, when the load has ended.
+     *
+     * @param clients what the clients see at that moment
+     */
+    public List<String> awaited(Context clients) {
+        tally.healedAt(healedAt());
+        exhausted = operations.next(clients) instanceof Next.Done;
+        deadline = clients.now() + recoveryNanos;
+        return exhausted ? List.of() : tally.awaited(faults.firstBegan().isPresent());
+    }
+
+    /** Starts the closing load. It gets a little time even if the wait for recovery has used up the recovery time. */
+    public Generator start(long now) {
+        tally.beginClosingLoad();
+        began = now;
+        deadline = Math.max(deadline, now + PATIENCE_NANOS);
+        return this;
+    }
+
+    @Override
+    public Next next(Context context) {
+        long now = context.now();
+        boolean patient = now - began < PATIENCE_NANOS;
+        if (exhausted || now >= deadline || tally.awaited(patient).isEmpty()) {
+            // The operations that are still open may fail, and the load then goes on.
+            return context.free().equals(context.all()) ? Next.DONE : Next.awaitingCompletion(this);
+        }
+        long lookAgain = patient ? began + PATIENCE_NANOS : deadline;
+        if (now < due) {
+            return new Next.Pending(this, Math.min(due, lookAgain));
+        }
+        Next next = operations.next(context);
+        if (next instanceof Next.Ready ready) {
+            operations = ready.rest();
+            sent++;
+            due = now + Math.round(1e9 / rate(now));
+            return new Next.Ready(ready.operation(), ready.thread(), this);
+        }
+        if (next instanceof Next.Pending pending) {
+            operations = pending.waiting();
+            return new Next.Pending(this, Math.min(pending.askAgainNanos(), lookAgain));
+        }
+        exhausted = true;
+        return next(context);
+    }
+
+    /** Clients stay idle half of the time. Otherwise those whose node refuses at once would get most of the attempts. */
+    private double rate(long now) {
+        double usual = Math.max(1, shape.pacing().first());
+        double fast = now - began < FAST_NANOS ? shape.clients() / (2 * tally.usualLatency()) : 0;
+        return Math.min(RATE_MAX, Math.max(usual, fast));
+    }
+
+    @Override
+    public Generator completed(Context context, Invocation invocation, Completion completion) {
+        operations = operations.completed(context, invocation, completion);
+        return this;
+    }
+
+    /** Stops counting, since the final operations follow. */
+    public void end() {
+        over = true;
+    }
+
+    /** How many operations the closing load has sent. */
+    public long sent() {
+        return sent;
+    }
+
+    /** How each kind was served in the end; null if the run was stopped or the workload ran out of operations. */
+    public @Nullable List<LoadRecord.Kind> kinds() {
+        return over && !exhausted ? tally.kinds() : null;
+    }
+}
