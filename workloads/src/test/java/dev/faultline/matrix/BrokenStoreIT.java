@@ -30,8 +30,13 @@ class BrokenStoreIT {
     @TestFactory
     List<DynamicTest> each_cell_has_its_verdict(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path results) {
         Logging.quiet();
+        String named = System.getProperty("faultline.cells", "");
+        boolean allShapes = !named.isEmpty() || "all".equals(System.getProperty("faultline.shapes"));
         return Cell.all().stream()
-                .filter(cell -> cell.toString().contains(System.getProperty("faultline.rows", "")))
+                // Clients see one address both in one node and behind an entry, so one of these is left to the slow
+                // tests.
+                .filter(cell -> allShapes || cell.shape() != Shape.ONE_NODE)
+                .filter(cell -> cell.toString().contains(named))
                 .map(cell -> {
                     Future<Cell.Result> result = runs.submit(() -> cell.run(results));
                     return dynamicTest(cell.toString(), () -> check(cell, result.get()));

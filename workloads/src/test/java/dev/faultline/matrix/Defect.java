@@ -28,7 +28,7 @@ enum Defect {
     /** A write is applied again after later writes. */
     REPLAYS_WRITE("register", ""),
     /** Replies are lost, and a request that is sent again is applied again. */
-    IGNORE_KEY("set set-full counter queue", "bank"),
+    IGNORE_KEY("set set-full counter queue bank", ""),
     /** A write is applied, but answered with a status that promises that it had no effect. */
     APPLIES_FAILED("set set-full register counter queue", "bank"),
     /** A request fails, and the error is sent with status 200. */
@@ -75,9 +75,9 @@ enum Defect {
     /** A compare-and-set that does not match writes nothing, but is acknowledged. */
     HIDES_MISMATCH("register", ""),
     /** Every compare-and-set and every transfer is refused as if its condition did not hold. */
-    REJECTS_ALL("", "register bank"),
+    REJECTS_ALL("register", "bank"),
     /** The same, but only after a restart. */
-    REJECTS_ALL_LATER("", "register bank"),
+    REJECTS_ALL_LATER("register", "bank"),
 
     /** A transfer takes the money from one account, and does not pay it into the other. */
     HALF_TRANSFER("bank", ""),
