@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,6 +26,7 @@ public final class CpuWaits implements AutoCloseable {
     public static final Duration PACE = Duration.ofMillis(100);
     private static final long SAMPLE_NANOS = 1_000_000_000L;
     private static final long RECORDED_NANOS_MIN = 20_000_000L;
+    private static final long NANOS_PER_TURN_MIN = 1_000_000L;
 
     /** An open loop has hundreds of clients, and some of them are enough. */
     private static final int THREADS_MAX = 32;
@@ -37,7 +38,7 @@ public final class CpuWaits implements AutoCloseable {
     private final long origin;
     private final JsonLines file;
     private final Set<Path> others = new HashSet<>();
-    private Map<Path, Long> waited = new HashMap<>();
+    private Map<Path, Waited> waited = new HashMap<>();
     private long lastTick;
     private long lastSample;
     private long late;
@@ -78,39 +79,46 @@ public final class CpuWaits implements AutoCloseable {
 
     /** Since the previous call; 0 where the kernel does not say. */
     private long longestWaitOfAClient() {
-        Map<Path, Long> now = new HashMap<>();
-        long longest = 0;
+        Map<Path, Waited> now = new HashMap<>();
         File[] threads = Objects.requireNonNullElse(tasks.toFile().listFiles(), new File[0]);
         for (int i = 0; i < threads.length && now.size() < THREADS_MAX; i++) {
             Path thread = threads[i].toPath();
-            OptionalLong total = others.contains(thread) ? OptionalLong.empty() : totalWait(thread);
-            if (total.isPresent()) {
-                now.put(thread, total.getAsLong());
-                longest = Math.max(longest, total.getAsLong() - before(thread, total.getAsLong()));
+            if (!others.contains(thread)) {
+                read(thread).ifPresent(total -> now.put(thread, total));
             }
+        }
+        long longest = 0;
+        for (Map.Entry<Path, Waited> thread : now.entrySet()) {
+            // A thread that was not seen before is new, unless there were too many to see all.
+            Waited unseen = waited.size() < THREADS_MAX ? new Waited(0, 0) : thread.getValue();
+            longest = Math.max(longest, thread.getValue().since(waited.getOrDefault(thread.getKey(), unseen)));
         }
         waited = now;
         return longest;
     }
 
-    /** A thread that was not seen before is new, unless there were too many to see all. */
-    private long before(Path thread, long total) {
-        return waited.getOrDefault(thread, waited.size() < THREADS_MAX ? 0 : total);
+    /** How long a thread has been in the run queue, and how often it got a processor. */
+    private record Waited(long nanos, long turns) {
+        /** A client that sends many requests adds up many tiny waits, which delay none of them noticeably. */
+        long since(Waited before) {
+            long more = nanos - before.nanos;
+            return more >= NANOS_PER_TURN_MIN * (turns - before.turns) ? more : 0;
+        }
     }
 
-    /** The second field of {@code schedstat} is the time that a thread has spent in the run queue, in nanoseconds. */
-    private OptionalLong totalWait(Path thread) {
+    private Optional<Waited> read(Path thread) {
         try {
             if (!waited.containsKey(thread)
                     && !Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1)
                             .startsWith(CLIENT_THREAD)) {
                 others.add(thread);
-                return OptionalLong.empty();
+                return Optional.empty();
             }
-            return OptionalLong.of(
-                    Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ")[1]));
+            String[] fields =
+                    Files.readString(thread.resolve("schedstat")).strip().split(" ");
+            return Optional.of(new Waited(Long.parseLong(fields[1]), Long.parseLong(fields[2])));
         } catch (IOException e) {
-            return OptionalLong.empty(); // The thread has ended, or the kernel keeps no such statistics.
+            return Optional.empty(); // The thread has ended, or the kernel keeps no such statistics.
         }
     }
 

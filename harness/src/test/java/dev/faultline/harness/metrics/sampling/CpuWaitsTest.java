@@ -41,9 +41,13 @@ class CpuWaitsTest {
     };
 
     private void thread(int id, String name, long waitedMillis) throws IOException {
+        thread(id, name, waitedMillis, 7);
+    }
+
+    private void thread(int id, String name, long waitedMillis, int turns) throws IOException {
         Path thread = Files.createDirectories(path.resolve("task/" + id));
         Files.writeString(thread.resolve("comm"), name + "\n");
-        Files.writeString(thread.resolve("schedstat"), "5 " + waitedMillis * MILLI + " 7\n");
+        Files.writeString(thread.resolve("schedstat"), "5 " + waitedMillis * MILLI + " " + turns + "\n");
     }
 
     private void punctualSecond(CpuWaits waits) {
@@ -65,6 +69,7 @@ class CpuWaitsTest {
             thread(1, "process 0", 5305);
             punctualSecond(waits);
             thread(3, "process 4", 200);
+            thread(4, "process 5", 400, 2000);
             punctualSecond(waits);
             now += 2100 * MILLI;
             waits.tick();

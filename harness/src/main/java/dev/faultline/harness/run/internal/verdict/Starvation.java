@@ -23,7 +23,9 @@ import java.util.Set;
  */
 record Starvation(long longest, double share) {
     private static final long LONGEST_MIN = 250_000_000L;
-    private static final double SHARE_MIN = 0.05;
+
+    /** Shorter waits count if they occur in at least this share of the seconds. */
+    private static final double SECONDS_MIN = 1 / 3.0;
 
     /** On a machine this busy the system under test is starved too, so no timing means anything. */
     private static final double SHARE_SEVERE = 0.25;
@@ -49,7 +51,7 @@ record Starvation(long longest, double share) {
         long longest = waits.stream().mapToLong(CpuWait::nanos).max().orElse(0);
         double time = waits.stream().mapToDouble(CpuWait::at).reduce(run.test().timeLimitSeconds() * 1e9, Math::max);
         double share = Math.min(1, waits.stream().mapToDouble(CpuWait::nanos).sum() / time);
-        return longest >= LONGEST_MIN || share >= SHARE_MIN
+        return longest >= LONGEST_MIN || waits.size() * 1e9 >= SECONDS_MIN * time
                 ? Optional.of(new Starvation(longest, share))
                 : Optional.empty();
     }

@@ -294,6 +294,8 @@ class DisclosureTest {
     @CsvSource({
         "0, 0, outage<500ms, invalid",
         "1, 100, outage<1s, invalid",
+        "2, 50, p99<5ms, invalid",
+        "5, 50, p99<5ms, unknown",
         "1, 400, outage<500ms, unknown",
         "1, 400, outage<100ms, invalid",
         "1, 900, availability>=99%, unknown",
