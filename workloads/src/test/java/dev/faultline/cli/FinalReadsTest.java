@@ -82,6 +82,14 @@ class FinalReadsTest {
     }
 
     @Test
+    void the_option_balance_of_a_system_does_not_clash_with_that_of_the_bank() {
+        TestBuilder test = test("leaderless", "bank").option("balance", "hash").option("final-balances", "yes");
+        assertThat(test.build(new Seed(1)).options().all())
+                .containsEntry("balance", "hash")
+                .containsEntry("opening-balance", "10000");
+    }
+
+    @Test
     void the_old_nats_cannot_confirm_a_read() {
         TestBuilder test = test("nats", "register").option("version", "2.9").option("sync-interval", "default");
         assertThat(finalReads(test)).isEqualTo("any");
