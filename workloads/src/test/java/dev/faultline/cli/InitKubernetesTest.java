@@ -91,6 +91,30 @@ class InitKubernetesTest {
         assertThat(read().settings().members()).hasSize(3);
     }
 
+    private static String redis(int replicas, String sidecar) {
+        return """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: cache}
+            spec:
+              replicas: %d
+              template:
+                metadata: {labels: {app: cache}}
+                spec:
+                  containers: [{name: redis, image: redis}, {name: %s, image: redis}]
+            """.formatted(replicas, sidecar);
+    }
+
+    @Test
+    void pods_whose_primary_is_unknown_need_a_majority() throws IOException {
+        assertThat(draft(redis(3, "helper"))).contains("\nquorum: majority\n");
+    }
+
+    @Test
+    void a_sentinel_in_a_sidecar_means_that_the_pods_fail_over() throws IOException {
+        assertThat(draft(redis(2, "sentinel"))).contains("another node takes over", "\nquorum: 1\n");
+    }
+
     @Test
     void a_password_is_not_copied() throws IOException {
         assertThat(draft(DATABASE)).contains("password=${POSTGRES_PASSWORD}").doesNotContain("opensesame");

@@ -134,7 +134,11 @@ class DraftTest {
         String two = "services: {a: {image: redis, command: redis-server --requirepass pw}, b: {image: redis}";
 
         assertThat(section(two + "}"))
-                .contains("nodes: [a, b]\n", "client: redis://:pw@{host}:{port}\n", "quorum: all\n");
+                .contains(
+                        "nodes: [a, b]\n",
+                        "client: redis://:pw@{host}:{port}\n",
+                        "while either node is down",
+                        "quorum: majority\n");
         assertThat(section(two + ", redis-sentinel: {image: redis}}")).contains("nodes: [a, b]\n", "quorum: 1\n");
         assertThat(section(two + ", once: {image: redis, command: redis-cli --cluster create a b}}"))
                 .contains("client: [./my-client", "# Guess: the shards have no replicas", "quorum: all\n");

@@ -45,7 +45,7 @@ class InitCasesTest {
             value = {
                 "etcd-data | nodes: [etcd1, etcd2, etcd3] port: 2379 peer-ports: 2380 quorum: majority data: /etcd-data"
                         + " client: etcd://{host}:{port}",
-                "fixed-addresses | nodes: [r1, r2, r3] port: 6379 quorum: all client: redis://{host}:{port}",
+                "fixed-addresses | nodes: [r1, r2, r3] port: 6379 quorum: majority client: redis://{host}:{port}",
                 "links | nodes: [m1, m2] port: 27017 quorum: majority client: mongodb://{host}:{port}",
                 "only-console-published | nodes: [rabbit1, rabbit2, rabbit3] port: 5672 peer-ports: 25672 quorum: majority"
                         + PROGRAM,

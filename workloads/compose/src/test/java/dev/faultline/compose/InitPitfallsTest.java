@@ -80,8 +80,12 @@ class InitPitfallsTest extends SmallProject {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         two primaries by their settings | a: {image: mysql, command: --auto-increment-offset=1}, b: {image: mysql, command: --auto-increment-offset=2} | - | quorum: 1
         two primaries by their names | master1: {image: mariadb}, master2: {image: mariadb} | - | quorum: 1
-        two primaries and a replica | master1: &m {image: mysql}, master2: *m, slave: *m | - | quorum: 2
-        a primary and its replica | master: &m {image: mysql, command: --auto-increment-offset=1}, slave: *m | - | quorum: all
+        two primaries and a replica | master1: &m {image: mysql}, master2: *m, slave: *m | - | quorum: majority
+        a primary and its replica | master: &m {image: mysql, command: --auto-increment-offset=1}, slave: *m | - | entry: master groups: master:
+        an application needs only the primary | api: {image: a/api, expose: [80], depends_on: [db1, db2]}, db1: {image: postgres}, \
+          db2: &r {image: postgres, environment: [PRIMARY_HOST=db1]}, db3: *r | - | port: 80 calls: [db1] db1:
+        replicas share a group | db1: {image: postgres}, db2: &r {image: postgres, environment: [PRIMARY_HOST=db1]}, db3: *r \
+          | - | db-replicas: # Guess: the system serves without these replicas, so no group calls them. nodes: [db2, db3]
         a leader and followers | kv-leader: &k {image: a/kv, expose: [81]}, kv-follower1: *k, kv-follower2: *k | - | quorum: majority
         """)
     void the_quorum_follows_the_roles(String rule, String services, String files, String expected) throws IOException {

@@ -61,7 +61,7 @@ class InitProductsTest extends SmallProject {
           | - | d?user=root&password=r
         root passwords that differ | primary: {image: mysql, command: --server-id=1, environment: [MYSQL_ROOT_PASSWORD=a]}, \
           replica: {image: mysql, command: --server-id=2, environment: [MYSQL_ROOT_PASSWORD=b]} \
-          | - | quorum: all # To do: give all servers of mysql the same login
+          | - | nodes: [replica] port: 3306 # To do: give all servers of mysql the same login
         """)
     void one_login_must_fit_all_mysql_servers(String rule, String services, String files, String expected)
             throws IOException {
@@ -123,7 +123,7 @@ class InitProductsTest extends SmallProject {
         Sentinel in the nodes | r1: &r {image: redis, command: sh /run.sh, volumes: ['./run.sh:/run.sh']}, r2: *r, r3: *r \
           | run.sh >> redis-sentinel /s.conf & ~ redis-server --replicaof r1 6379 | quorum: majority
         writes that need a replica | r1: {image: redis, command: --min-replicas-to-write 1}, \
-          r2: &r {image: redis, command: --replicaof r1 6379}, r3: *r, s: {image: redis, command: redis-sentinel /s.conf} | - | quorum: 2
+          r2: &r {image: redis, command: --replicaof r1 6379}, r3: *r, s: {image: redis, command: redis-sentinel /s.conf} | - | quorum: majority
         """)
     void the_quorum_with_sentinel_depends_on_its_setup(String rule, String services, String files, String expected)
             throws IOException {

@@ -100,7 +100,7 @@ class InitRulesTest {
         a Redis Cluster that nothing creates | r: {image: redis, command: --cluster-enabled yes} | $$cli --cluster create $$all
         MySQL's own image | m: {image: mysql/mysql-server} | port: 3306 # To do: set MYSQL_ROOT_HOST
         two sites | east1: {image: mariadb}, east2: {image: mariadb, depends_on: [east1]}, \
-          west1: {image: mariadb}, west2: {image: mariadb, depends_on: [west1]} | east: nodes: [east1, east2]
+          west1: {image: mariadb}, west2: {image: mariadb, depends_on: [west1]} | so no group calls them. nodes: [east2] port: 3306 west1:
         a worker with the application's image | api: {build: web, depends_on: [r]}, r: {image: redis}, \
           jobs: {build: web, command: work, depends_on: [r]} | nodes: [jobs] port: none
         shards that the application knows | api: {image: a/api, expose: [80], environment: ['A=m1:27017', 'B=m2:27017']}, \
@@ -119,7 +119,7 @@ class InitRulesTest {
         a database behind a migration | api: {image: a/api, expose: [80], depends_on: [migrate]}, migrate: {image: a/m, depends_on: [db]}, \
           db: {image: mysql} | port: 80 calls: [db]
         shards with replicas | p0: {image: postgres}, p0-replica: {image: postgres, depends_on: [p0]}, \
-          p1: {image: postgres}, p1-replica: {image: postgres, depends_on: [p1]} | nodes: [p1, p1-replica]
+          p1: {image: postgres}, p1-replica: {image: postgres, depends_on: [p1]} | this primary is down. nodes: [p1] port: 5432 p1-replica:
         a service that waits for its gateway | gateway: {image: a/gw, expose: [80]}, api: {image: a/api, expose: [81], depends_on: [gateway]} \
           | entry: gateway
         a registry with everyone's settings | api: {image: a/api, expose: [80], depends_on: [config, db]}, db: {image: mysql}, \
@@ -216,7 +216,7 @@ class InitRulesTest {
           | 9300 client: http://{host}:{port}/_cluster/health user: elastic
         a replica of one of two databases | a-primary: {image: postgres, environment: [POSTGRES_DB=a]}, \
           a-replica: {image: postgres, depends_on: [a-primary]}, b-primary: {image: postgres, environment: [POSTGRES_DB=b]} \
-          | nodes: [a-primary, a-replica] port
+          | so no group calls them. nodes: [a-replica] port: 5432 b-primary: nodes: [b-primary]
         a watchdog | db: {image: postgres}, postgres-watchdog: {build: web, depends_on: [db]} | without faults: postgres-watchdog.
         a mount of the whole project | api: {build: web, ports: [8000], volumes: ['.:/app']}, app: {image: a/b} \
           | without faults: app. nodes: [api]

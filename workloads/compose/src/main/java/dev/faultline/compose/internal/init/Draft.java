@@ -3,9 +3,11 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +15,10 @@ import java.util.stream.Stream;
 public final class Draft {
     private final Guess guess;
     private final Map<Tier, String> names = new LinkedHashMap<>();
+
+    /** The replicas of each store without failover. They get a group of their own, and the store's has only the primary. */
+    private final Map<Tier, Tier> replicas = new HashMap<>();
+
     private final Lines lines = new Lines();
     private final SetupDraft setup;
 
@@ -20,13 +26,24 @@ public final class Draft {
         this.guess = guess;
         this.setup = new SetupDraft(guess, lines);
         for (Tier tier : guess.tiers()) {
-            String base = tier.name().replaceFirst("^[^A-Za-z0-9]", "group$0");
-            String name = base;
-            for (int i = 1; names.containsValue(name) || isOtherService(name, tier); i++) {
-                name = base + "-group" + (i == 1 ? "" : i);
+            Optional<Clues> primary = QuorumGuess.fixedPrimary(tier, guess);
+            Tier serving = primary.map(one -> tier.part(one::equals)).orElse(tier);
+            names.put(tier, freeName(serving.name(), serving));
+            if (primary.isPresent()) {
+                Tier rest = tier.part(member -> !serving.members.contains(member));
+                replicas.put(tier, rest);
+                names.put(rest, freeName(rest.members.size() == 1 ? rest.name() : tier.name() + "-replicas", rest));
             }
-            names.put(tier, name);
         }
+    }
+
+    private String freeName(String wanted, Tier tier) {
+        String base = wanted.replaceFirst("^[^A-Za-z0-9]", "group$0");
+        String name = base;
+        for (int i = 1; names.containsValue(name) || isOtherService(name, tier); i++) {
+            name = base + "-group" + (i == 1 ? "" : i);
+        }
+        return name;
     }
 
     /**
@@ -71,7 +88,7 @@ public final class Draft {
             }
             lines.guessed("entry", name(guess.entry()), "clients connect to this group.");
             markUncalled();
-            lines.nest("groups", () -> guess.tiers().forEach(tier -> lines.nest(name(tier), () -> addTier(tier))));
+            lines.nest("groups", () -> guess.tiers().forEach(this::addGroups));
         }
         new ClientDraft(guess, credentials, lines).write();
         setup.write();
@@ -160,6 +177,31 @@ public final class Draft {
         return names.getOrDefault(tier, tier.name());
     }
 
+    /** A run accepts an outage only while a called group is down, so the loss of a replica is not excused. */
+    private void addGroups(Tier tier) {
+        Tier rest = replicas.get(tier);
+        if (rest == null) {
+            lines.nest(name(tier), () -> addTier(tier));
+            return;
+        }
+        lines.nest(name(tier), () -> {
+            lines.warn("Guess: there is no automatic failover, so a run accepts an outage while this primary is down.");
+            addPart(tier, tier.part(member -> !rest.members.contains(member)));
+            addCalls(tier);
+            setup.addCommand(tier);
+        });
+        lines.nest(name(rest), () -> {
+            lines.comment("Guess: the system serves without these replicas, so no group calls them.");
+            addPart(tier, rest);
+        });
+    }
+
+    private void addPart(Tier tier, Tier part) {
+        lines.stated("nodes", list(part.members.stream().map(Clues::name)));
+        addPeerPorts(part, addPort(tier, part.members));
+        addData(part);
+    }
+
     private void addTier(Tier tier) {
         if (tier.maySplit() && !tier.isDeclared(guess.services())) {
             lines.warn("Guess: these services " + (tier.isStore() ? "form one cluster" : "do the same job")
@@ -171,7 +213,7 @@ public final class Draft {
             explain("The services that Faultline injects faults into.");
         }
         addNodes(tier);
-        List<Integer> ports = addPort(tier);
+        List<Integer> ports = addPort(tier, tier.members);
         addPeerPorts(tier, ports);
         addQuorum(tier);
         addCalls(tier);
@@ -188,11 +230,15 @@ public final class Draft {
                         "the usual probe.");
             });
         }
+        addData(tier);
+        setup.addCommand(tier);
+    }
+
+    private void addData(Tier tier) {
         tier.data().ifPresent(folder -> {
             explain("The directory that holds all data. Disk faults need it.");
             lines.guessed("data", Credentials.quoted(folder.replace("$", "$$")), "this mount holds all data.");
         });
-        setup.addCommand(tier);
     }
 
     private void addNodes(Tier tier) {
@@ -209,7 +255,7 @@ public final class Draft {
     }
 
     /** Returns the different ports of the members. */
-    private List<Integer> addPort(Tier tier) {
+    private List<Integer> addPort(Tier tier, List<Clues> members) {
         if (guess.tiers().stream()
                 .anyMatch(caller -> caller.calls.contains(tier) && Routes.usesOnlySockets(caller.first()))) {
             lines.guessed("port", "none", "it listens on a Unix socket.");
@@ -226,7 +272,7 @@ public final class Draft {
             return List.of();
         }
         Map<String, PortGuess> ports = new LinkedHashMap<>();
-        tier.members.forEach(member -> PortGuess.of(member, tier, guess.tiers(), guess.services())
+        members.forEach(member -> PortGuess.of(member, tier, guess.tiers(), guess.services())
                 .ifPresent(port -> ports.put(member.name(), port)));
         if (ports.isEmpty()) {
             if (entry || (!tier.isStore() && called)) {
@@ -235,7 +281,7 @@ public final class Draft {
             lines.guessed("port", entry ? "8080" : "none", "it serves no requests.");
             return List.of();
         }
-        if (ports.size() < tier.members.size() || ports.values().stream().anyMatch(PortGuess::doubtful)) {
+        if (ports.size() < members.size() || ports.values().stream().anyMatch(PortGuess::doubtful)) {
             lines.warn("Guess: this is the port that serves requests.");
         } else {
             explain("The port that clients connect to.");
@@ -243,11 +289,11 @@ public final class Draft {
         PortGuess first = ports.values().iterator().next();
         List<Integer> numbers =
                 ports.values().stream().map(PortGuess::number).distinct().toList();
-        String each = tier.members.stream()
+        String each = members.stream()
                 .map(member -> member.name() + ": "
                         + ports.getOrDefault(member.name(), first).number())
                 .collect(Collectors.joining(", ", "{", "}"));
-        boolean stated = tier.members.stream()
+        boolean stated = members.stream()
                 .allMatch(member -> ports.getOrDefault(member.name(), first).isStated(member, tier, guess.tiers()));
         lines.add("port", numbers.size() == 1 ? String.valueOf(first.number()) : each, stated, "the likeliest port.");
         return numbers;

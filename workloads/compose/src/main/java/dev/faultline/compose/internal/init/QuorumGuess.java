@@ -12,14 +12,11 @@ import java.util.regex.Pattern;
 record QuorumGuess(String value, Optional<String> assumption) {
     static final QuorumGuess MAJORITY = new QuorumGuess("majority", Optional.empty());
 
+    private static final QuorumGuess PRIMARY_UNKNOWN =
+            assuming("majority", "these nodes fail over. If they do not, give the primary a group of its own.");
+
     /** A sharded cluster needs three primaries, and a replica of each to survive a failure. */
     private static final int SHARDED_WITH_REPLICAS = 6;
-
-    /** Matches {@code redis-sentinel /etc/sentinel.conf} in a command or a script. */
-    private static final Pattern STARTS_SENTINEL =
-            Pattern.compile("(?:redis|valkey)-sentinel \\S*\\.conf|\\s--sentinel(?![\\w-])");
-
-    private static final Pattern REPLICAS_FOR_WRITES = Pattern.compile("min-(?:replicas|slaves)-to-write ([1-9])\\b");
 
     /** Servers that all accept writes generate different keys. */
     private static final Pattern KEY_OFFSET = Pattern.compile("(?i)auto.increment.offset ?= ?(\\d+)");
@@ -29,6 +26,12 @@ record QuorumGuess(String value, Optional<String> assumption) {
             return ofReplicas(tier);
         }
         QuorumGuess quorum = ofStore(tier, guess);
+        if (quorum.equals(PRIMARY_UNKNOWN) && tier.containers() == 2) {
+            return assuming(
+                    "majority",
+                    "a run accepts an outage while either node is down. Give the primary a group of its own, or write"
+                            + " 1 if they fail over.");
+        }
         return quorum.equals(MAJORITY) && tier.containers() == 2
                 ? assuming("majority", "both nodes are needed, so a run accepts an outage while either is down.")
                 : quorum;
@@ -53,46 +56,41 @@ record QuorumGuess(String value, Optional<String> assumption) {
                     ? assuming("majority", "these nodes need a majority. If fewer can serve, give that number.")
                     : assuming("1", "the group that these nodes call coordinates them, so one of them is enough.");
         }
-        return guess.mentions(tier.words("fails-over-with")) ? withFailover(tier) : withoutFailover(tier);
+        if (!mayFailOver(tier, guess)) {
+            return PRIMARY_UNKNOWN;
+        }
+        // A majority of two would excuse the loss of either.
+        return assuming(tier.containers() == 2 ? "1" : "majority", "another node takes over when a primary fails.");
     }
 
-    /** The quorum is the smallest number of members that always includes a primary. */
-    private static QuorumGuess withoutFailover(Tier tier) {
+    private static boolean mayFailOver(Tier tier, Guess guess) {
         List<Clues> writable = tier.members.stream()
                 .filter(member -> !Tier.isNamedLikeReplica(member))
                 .toList();
-        long primaries = Math.max(
-                writable.stream()
-                        .filter(member -> member.name().matches("(?i).*(?:master|primary).*"))
-                        .count(),
-                writable.stream()
-                        .flatMap(member -> member.find(KEY_OFFSET).stream())
-                        .distinct()
-                        .count());
-        return primaries > 1
-                ? assuming(
-                        String.valueOf(tier.containers() - primaries + 1),
-                        primaries + " of these servers are primaries, and each accepts writes without the others.")
-                : assuming("all", "there is no automatic failover, so writes stop when the primary is down.");
+        long named = writable.stream()
+                .filter(member -> member.name().matches("(?i).*(?:master|primary).*"))
+                .count();
+        long offsets = writable.stream()
+                .flatMap(member -> member.find(KEY_OFFSET).stream())
+                .distinct()
+                .count();
+        return guess.mentions(tier.words("fails-over-with")) || named > 1 || offsets > 1;
     }
 
-    /** Sentinels in services of their own get no faults, so they can always promote a replica. */
-    private static QuorumGuess withFailover(Tier tier) {
-        int needed = 1
-                + tier.members.stream()
-                        .flatMap(member -> member.find(REPLICAS_FOR_WRITES).stream())
-                        .mapToInt(Integer::parseInt)
-                        .max()
-                        .orElse(0);
-        if (needed <= tier.containers() / 2 + 1
-                && tier.members.stream().anyMatch(member -> member.says(STARTS_SENTINEL))) {
-            return assuming("majority", "Sentinel runs in the nodes, and a failover needs a majority of them.");
+    /** The primary of a store that has replicas but no failover; empty if the files do not show which member it is. */
+    static Optional<Clues> fixedPrimary(Tier tier, Guess guess) {
+        if (!tier.isStore() || tier.members.size() < 2 || !ofStore(tier, guess).equals(PRIMARY_UNKNOWN)) {
+            return Optional.empty();
         }
-        return needed > 1
-                ? assuming(
-                        String.valueOf(Math.min(needed, tier.containers())),
-                        "the primary refuses writes without enough replicas.")
-                : assuming("1", "any remaining replica is promoted when the primary fails.");
+        List<Clues> candidates = tier.members.stream()
+                .filter(member -> !Tier.isNamedLikeReplica(member))
+                .toList();
+        List<Clues> primaries = candidates.stream()
+                .filter(member -> candidates.stream()
+                        .allMatch(other -> other.equals(member) || (other.refersTo(member) && !member.refersTo(other))))
+                .filter(member -> member.service().replicas() == 1)
+                .toList();
+        return primaries.stream().findFirst();
     }
 
     private static QuorumGuess ofReplicas(Tier tier) {

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,6 +44,13 @@ final class Tier {
     Tier(Optional<Product> product, String cluster) {
         this.product = product;
         this.cluster = cluster;
+    }
+
+    /** A tier of the same product with some of the members, and no calls. */
+    Tier part(Predicate<Clues> chosen) {
+        Tier part = new Tier(product, cluster);
+        members.stream().filter(chosen).forEach(part.members::add);
+        return part;
     }
 
     Clues first() {

@@ -24,6 +24,7 @@ record PodSet(
         Controller controller,
         ForeignServices.Outline outline,
         Container main,
+        List<String> sidecars,
         Map<String, String> labels) {
     private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
@@ -61,11 +62,11 @@ record PodSet(
         Optional<String> chosen = Optional.ofNullable(template)
                 .map(PodTemplateSpec::getMetadata)
                 .map(metadata -> metadata.getAnnotations().get(DEFAULT_CONTAINER));
-        Container main = Optional.ofNullable(template)
+        List<Container> containers = Optional.ofNullable(template)
                 .map(PodTemplateSpec::getSpec)
                 .map(PodSpec::getContainers)
-                .orElse(List.of())
-                .stream()
+                .orElse(List.of());
+        Container main = containers.stream()
                 .filter(container -> container.getName() != null && container.getImage() != null)
                 .filter(container -> chosen.map(container.getName()::equals).orElse(true))
                 .findFirst()
@@ -87,6 +88,10 @@ record PodSet(
                 new Controller(kind, name, main.getName()),
                 new ForeignServices.Outline(name, main.getImage(), pods, ports),
                 main,
+                containers.stream()
+                        .map(Container::getName)
+                        .filter(other -> other != null && !other.equals(main.getName()))
+                        .toList(),
                 Optional.ofNullable(template)
                         .map(PodTemplateSpec::getMetadata)
                         .map(ObjectMeta::getLabels)

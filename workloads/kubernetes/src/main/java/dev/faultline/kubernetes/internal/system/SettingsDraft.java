@@ -97,6 +97,8 @@ public final class SettingsDraft {
         service.put("image", main.getImage());
         service.put("scale", set.outline().replicas().size());
         service.put("environment", environment(main));
+        // A sidecar such as Sentinel shows that the pods fail over.
+        service.put("labels", Map.of("sidecars", String.join(" ", set.sidecars())));
         service.put(
                 "expose",
                 Stream.concat(set.outline().ports().stream(), targetPorts(set))
