@@ -1,5 +1,8 @@
 package dev.faultline.harness.client;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The system returned data that no client can have written, so its stored data is corrupt. The operation had no effect.
  * A run in which this happens is INVALID.
@@ -14,10 +17,26 @@ public final class UnreadableData extends DefiniteFailure {
         super(message, cause);
     }
 
+    private UnreadableData(String message) {
+        super(message);
+    }
+
     /** What a read that failed means for an operation that was to write only afterwards. */
     public static DefiniteFailure beforeWriting(Exception failure) {
         return failure instanceof NumberFormatException
                 ? new UnreadableData(String.valueOf(failure.getMessage()), failure)
                 : new DefiniteFailure("nothing written, as the read before failed: " + failure.getMessage(), failure);
+    }
+
+    /**
+     * The row that a lookup by a unique key found, if any.
+     *
+     * @throws UnreadableData if it found several, of which a client must not silently choose one
+     */
+    public static <T> Optional<T> singleRow(List<T> rows, Object key) throws UnreadableData {
+        if (rows.size() > 1) {
+            throw new UnreadableData("the unique key " + key + " has " + rows.size() + " rows: " + rows);
+        }
+        return rows.stream().findFirst();
     }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.clients.jdbc;
 
 import dev.faultline.harness.client.Registers;
+import dev.faultline.harness.client.UnreadableData;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ record JdbcRegisters(TransactedConnection connection) implements Registers {
     @Override
     public @Nullable Long read(String key) throws Exception {
         List<Long> found = connection.transact(c -> Statements.select(c, READ, row -> row.getLong(1), key));
-        return found.isEmpty() ? null : found.get(0);
+        return UnreadableData.singleRow(found, key).orElse(null);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.faultline.clients.jdbc;
 
 import dev.faultline.clients.jdbc.Layout.Cell;
 import dev.faultline.harness.client.Transactions;
+import dev.faultline.harness.client.UnreadableData;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,7 +33,7 @@ record JdbcTransactions(TransactedConnection connection, Layout layout, Optional
     private record Steps(Connection connection, Layout layout, Optional<Upsert> upsert) implements Transaction {
         /** Takes one statement for each table and column, and so a single one in the plain layout. */
         @Override
-        public Map<Long, Long> read(Collection<Long> rows) throws SQLException {
+        public Map<Long, Long> read(Collection<Long> rows) throws SQLException, UnreadableData {
             Map<String, Map<Long, Long>> keysByQuery = new LinkedHashMap<>();
             for (long row : rows) {
                 Cell cell = layout.cell(Tables.ROWS, Tables.VALUE, row);
@@ -40,7 +42,7 @@ record JdbcTransactions(TransactedConnection connection, Layout layout, Optional
                                 "SELECT id, " + cell.column() + " FROM " + cell.table(), any -> new TreeMap<>())
                         .put(cell.id(), row);
             }
-            Map<Long, Long> values = new HashMap<>();
+            Map<Long, List<Long>> returned = new HashMap<>();
             for (var query : keysByQuery.entrySet()) {
                 Map<Long, Long> keys = query.getValue();
                 String marks = String.join(", ", Collections.nCopies(keys.size(), "?"));
@@ -51,7 +53,14 @@ record JdbcTransactions(TransactedConnection connection, Layout layout, Optional
                                 ? Map.of()
                                 : Map.of(Objects.requireNonNull(keys.get(row.getLong(1))), row.getLong(2)),
                         keys.keySet().toArray());
-                found.forEach(values::putAll);
+                found.forEach(one -> one.forEach((key, value) ->
+                        returned.computeIfAbsent(key, any -> new ArrayList<>()).add(value)));
+            }
+            Map<Long, Long> values = new HashMap<>();
+            for (var row : returned.entrySet()) {
+                values.put(
+                        row.getKey(),
+                        UnreadableData.singleRow(row.getValue(), row.getKey()).orElseThrow());
             }
             return values;
         }

@@ -22,9 +22,9 @@ final class EtcdSets implements Sets {
     EtcdSets(EtcdEndpoint endpoint, boolean serializable, Duration timeout) {
         this.connection = new EtcdConnection(endpoint, timeout);
         this.kv = connection.client().getKVClient();
+        // Not keys only: since 3.7, etcd answers such a read from its index in memory, without reading what it stored.
         this.reading = GetOption.builder()
                 .isPrefix(true)
-                .withKeysOnly(true)
                 .withSerializable(serializable)
                 .build();
     }

@@ -1,6 +1,7 @@
 package dev.faultline.systems.mongodb;
 
 import dev.faultline.harness.client.Registers;
+import dev.faultline.harness.client.UnreadableData;
 import java.util.List;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,9 @@ record MongoRegisters(Member member) implements Registers {
     @Override
     public @Nullable Long read(String key) throws Exception {
         List<Document> found = member.read(REGISTERS, new Document("_id", key));
-        return found.isEmpty() ? null : found.get(0).getLong(VALUE);
+        return UnreadableData.singleRow(found, key)
+                .map(register -> register.getLong(VALUE))
+                .orElse(null);
     }
 
     @Override

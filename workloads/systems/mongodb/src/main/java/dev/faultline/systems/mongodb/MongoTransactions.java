@@ -3,6 +3,7 @@ package dev.faultline.systems.mongodb;
 import com.mongodb.MongoException;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Transactions;
+import dev.faultline.harness.client.UnreadableData;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -95,7 +96,9 @@ final class MongoTransactions implements Transactions {
         @Override
         public List<Long> list(long list) throws Exception {
             List<Document> found = Member.found(run(Member.find(LISTS, new Document("_id", list))));
-            return found.isEmpty() ? List.of() : List.copyOf(found.get(0).getList(VALUE, Long.class));
+            return UnreadableData.singleRow(found, list)
+                    .map(document -> List.copyOf(document.getList(VALUE, Long.class)))
+                    .orElse(List.of());
         }
 
         @Override

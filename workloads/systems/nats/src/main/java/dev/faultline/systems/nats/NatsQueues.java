@@ -74,6 +74,18 @@ final class NatsQueues implements BrokerQueues {
     public @Nullable Long dequeue(String queue) throws Exception {
         connection.driver.publish(
                 "$JS.API.CONSUMER.MSG.NEXT." + queue + "." + CONSUMER, inbox.getSubject(), ONE_AT_ONCE);
+        Message message = next(inbox, timeout);
+        if (message == null) {
+            return null;
+        }
+        long value = NatsConnection.value(message.getData());
+        unacknowledged.add(message);
+        return value;
+    }
+
+    /** The next message that a pull delivers, or null if the consumer has no more. */
+    static @Nullable Message next(Subscription inbox, Duration timeout)
+            throws InterruptedException, TimeoutException, DefiniteFailure {
         Message message = inbox.nextMessage(timeout);
         if (message == null) {
             throw new TimeoutException("the consumer does not answer");
@@ -84,9 +96,7 @@ final class NatsQueues implements BrokerQueues {
             }
             throw new DefiniteFailure(message.getStatus().getMessageWithCode());
         }
-        long value = NatsConnection.value(message.getData());
-        unacknowledged.add(message);
-        return value;
+        return message;
     }
 
     @Override

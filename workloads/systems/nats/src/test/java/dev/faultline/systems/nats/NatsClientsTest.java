@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -33,6 +34,9 @@ class NatsClientsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String STORED = "{\"stream\":\"s\",\"seq\":1}";
     private static final String ACK = "$JS.ACK.messages.workers.1.1.1.1.0";
+
+    /** Begins an answer that consists of several deliveries and the status that ends a pull. */
+    private static final String BATCH = "batch ";
 
     private final Nats nats = new Nats();
     private final Options options = Options.resolve(nats.options(), Map.of());
@@ -69,7 +73,7 @@ class NatsClientsTest {
             } else if (words[0].endsWith("PUB")) {
                 published.add(words[1]);
                 for (String[] inbox : subscriptions) {
-                    if (words[2].startsWith(inbox[1].replace("*", ""))) {
+                    if (words[2].startsWith(inbox[1].replace("*", "")) && !words[1].contains(".DELETE.")) {
                         out.write(reply(words[2] + " " + inbox[2]).getBytes(UTF_8));
                     }
                 }
@@ -80,6 +84,19 @@ class NatsClientsTest {
 
     private String reply(String to) {
         String text = firstAnswers.isEmpty() ? answer : firstAnswers.remove();
+        if (!text.startsWith(BATCH)) {
+            return reply(to, text);
+        }
+        StringBuilder replies = new StringBuilder();
+        for (String delivery : text.substring(BATCH.length()).split(" ", -1)) {
+            replies.append("MSG elements.%3$s %1$s $JS.ACK.elements.c.1.%2$s.1.0 1\r\n%3$s\r\n"
+                    .formatted(
+                            to.split(" ", -1)[1], delivery.substring(0, 3).replace('/', '.'), delivery.substring(4)));
+        }
+        return replies + reply(to, "NATS/1.0 408 Request Timeout");
+    }
+
+    private static String reply(String to, String text) {
         return text.startsWith("NATS/")
                 ? "HMSG %s %2$d %2$d\r\n%3$s\r\n\r\n\r\n".formatted(to, text.length() + 4, text)
                 : "MSG %s %d\r\n%s\r\n".formatted(text.startsWith("{") ? to : to + " " + ACK, text.length(), text);
@@ -136,19 +153,45 @@ class NatsClientsTest {
         }
     }
 
-    @Test
-    void a_set_is_read_only_from_the_leader_and_has_each_element_once() throws Exception {
-        String page = """
-                {"total": 2, "limit": 1, "offset": %d, "created": "2026-01-01T00:00:00Z", "config": {"name": "elements"},
-                 "state": {"subjects": {"elements.7": 1}}, "cluster": {"leader": "n1", "replicas": [{"name": "%s"}]}}""";
+    /** @param deliveries each as {@code stream sequence/consumer sequence/payload} */
+    private Collection<Long> readSet(String follower, String deliveries, String... fromLeader) throws Exception {
+        firstAnswers.add("""
+                {"created": "2026-01-01T00:00:00Z", "config": {"name": "elements"},
+                 "state": {"last_seq": 3, "subjects": {"elements.7": 1, "elements.8": 1}},
+                 "cluster": {"leader": "n1", "replicas": [{"name": "%s"}]}}""".formatted(follower));
+        firstAnswers.add("""
+                {"stream_name": "elements", "name": "c", "created": "2026-01-01T00:00:00Z", "config": {}, "delivered": {}, "ack_floor": {}}""");
+        firstAnswers.add(BATCH + deliveries);
+        firstAnswers.addAll(List.of(fromLeader));
         try (NatsSets set = new NatsSets(new NatsConnection(node, TIMEOUT))) {
-            answer = page.formatted(1, "n1");
-            assertThatThrownBy(set::read).isInstanceOf(DefiniteFailure.class);
-            firstAnswers.add(page.formatted(0, "n2"));
-            answer = page.formatted(1, "n2");
-            assertThat(set.read()).containsExactly(7L);
-            assertThat(published).as("the second read has two pages").hasSize(3);
+            return set.read();
         }
+    }
+
+    @Test
+    void a_set_has_only_the_messages_that_can_be_delivered_and_keeps_duplicates() throws Exception {
+        assertThat(readSet("n2", "1/1/7 3/2/7")).containsExactly(7L, 7L);
+    }
+
+    @Test
+    void a_set_lacks_a_message_that_the_leader_has_lost() throws Exception {
+        assertThat(readSet("n2", "1/1/7 2/2/8 3/3/9")).containsExactly(7L, 8L);
+    }
+
+    @Test
+    void the_leader_supplies_the_messages_that_a_replica_does_not_have_yet() throws Exception {
+        String eight = "{\"message\": {\"seq\": 2, \"data\": \"OA==\", \"time\": \"2026-01-01T00:00:00Z\"}}";
+        assertThat(readSet("n2", "1/1/7", eight, error(10037, "no message found")))
+                .containsExactly(7L, 8L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, 1/1/7 2/2/8 3/3/9, leader did not answer", "n2, 1/1/7 3/3/9, did not arrive"})
+    void a_set_is_not_read_without_the_leader_or_with_a_dropped_delivery(
+            String follower, String deliveries, String why) {
+        assertThatThrownBy(() -> readSet(follower, deliveries))
+                .isInstanceOf(DefiniteFailure.class)
+                .hasMessageContaining(why);
     }
 
     @ParameterizedTest
