@@ -44,7 +44,7 @@ public final class LongForkChecker implements Checker {
         try {
             return judge(SingleWrites.of(history));
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -59,12 +59,14 @@ public final class LongForkChecker implements Checker {
         Verdict verdict = fork.isPresent()
                 ? Verdict.invalid(tale(writes, fork.get()))
                 : doubt != null
-                        ? Verdict.unknown(doubt)
+                        ? Unknown.Kind.UNREADABLE.because(doubt)
                         : forks.undecided()
-                                ? Verdict.unknown("reads of different keys have too many pairs of keys in common")
+                                ? Unknown.Kind.LIMIT.because(
+                                        "reads of different keys have too many pairs of keys in common")
                                 : forks.isComparable()
                                         ? Verdict.valid()
-                                        : Verdict.unknown("no two reads were answered that have two keys in common");
+                                        : Unknown.Kind.NOTHING_TESTED.because(
+                                                "no two reads were answered that have two keys in common");
         return new Finding(name(), verdict, details);
     }
 

@@ -66,7 +66,7 @@ public final class MonotonicChecker implements Checker {
         try {
             return new Reads(history.columns(), everywhere).finding(name());
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -164,7 +164,7 @@ public final class MonotonicChecker implements Checker {
             details.put("went back", back.size() / 2);
             Verdict verdict = !back.isEmpty()
                     ? Verdict.invalid(tale())
-                    : compared == 0 ? Verdict.unknown("no read followed another") : Verdict.valid();
+                    : compared == 0 ? Unknown.Kind.NOTHING_TESTED.because("no read followed another") : Verdict.valid();
             return new Finding(name, verdict, details);
         }
 

@@ -13,6 +13,7 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li><em>lost</em>: acknowledged, but in no final list.
  *   <li><em>never done</em>: acknowledged and in some final list, but in none as {@code done} with an effect.
- *   <li><em>more than once</em>: some list shows more than one effect of it.
+ *   <li><em>more than once</em>: some list shows more than one effect of it, in one row or in several.
  *   <li><em>unasked</em>: some list contains it, although it had not been submitted when that list ended, or all its
  *       submissions failed.
  * </ul>
@@ -58,7 +59,7 @@ public final class TaskChecker implements Checker, TellsLosses {
         try {
             return new Judged(history.judged()).finding(name());
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -124,6 +125,7 @@ public final class TaskChecker implements Checker, TellsLosses {
         }
 
         private void listed(Operation list, boolean isFinal) {
+            Map<@Nullable Object, Long> listedEffects = new HashMap<>();
             for (Object entry : TaskWitness.entries(list)) {
                 if (!(entry instanceof List<?> row && row.size() == 4 && row.get(2) instanceof Long effects)) {
                     throw new MalformedOperation(list + ": expected tasks as [id state effects node]");
@@ -131,7 +133,7 @@ public final class TaskChecker implements Checker, TellsLosses {
                 Known task = tasks.computeIfAbsent(row.get(0), id -> new Known());
                 if (task.askedRank > list.completedRank()) {
                     breach(Kind.UNASKED, row.get(0), task, list);
-                } else if (effects > 1) {
+                } else if (listedEffects.merge(row.get(0), effects, Long::sum) > 1) {
                     breach(Kind.MORE_THAN_ONCE, row.get(0), task, list);
                 }
                 task.listed |= isFinal;
@@ -180,7 +182,8 @@ public final class TaskChecker implements Checker, TellsLosses {
                 return Verdict.invalid(new TaskWitness(acknowledged.size(), breaches, finals));
             }
             return finals.isEmpty()
-                    ? Verdict.unknown("no list was answered after the last submission had been acknowledged")
+                    ? Unknown.Kind.NO_FINAL_READ.because(
+                            "no list was answered after the last submission had been acknowledged")
                     : Verdict.valid();
         }
 

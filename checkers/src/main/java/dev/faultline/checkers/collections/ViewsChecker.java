@@ -56,7 +56,7 @@ public final class ViewsChecker implements Checker {
         try {
             return new Judged(history.judged()).finding(name());
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -222,7 +222,8 @@ public final class ViewsChecker implements Checker {
                 return Verdict.invalid(new ViewsWitness(breaches));
             }
             return last.size() < 2
-                    ? Verdict.unknown("fewer than two members reported the membership after the last change")
+                    ? Unknown.Kind.NO_FINAL_READ.because(
+                            "fewer than two members reported the membership after the last change")
                     : Verdict.valid();
         }
     }

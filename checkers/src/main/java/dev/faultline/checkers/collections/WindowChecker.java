@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Comparator;
 import java.util.List;
@@ -63,9 +64,9 @@ public final class WindowChecker implements Checker, TellsLosses {
         try {
             return compare(history)
                     .map(compared -> new Finding(name(), compared.verdict(), compared.details()))
-                    .orElseGet(() -> unknown("no replay of the log was answered"));
+                    .orElseGet(() -> unknown(Unknown.Kind.NO_FINAL_READ, "no replay of the log was answered"));
         } catch (MalformedOperation e) {
-            return unknown(String.valueOf(e.getMessage()));
+            return unknown(Unknown.Kind.UNREADABLE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -81,8 +82,8 @@ public final class WindowChecker implements Checker, TellsLosses {
         }
     }
 
-    private Finding unknown(String cause) {
-        return new Finding(name(), Verdict.unknown(cause), Map.of());
+    private Finding unknown(Unknown.Kind kind, String cause) {
+        return new Finding(name(), kind.because(cause), Map.of());
     }
 
     private Optional<WindowComparison> compare(History history) {

@@ -7,6 +7,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -148,10 +149,10 @@ final class WindowComparison {
 
     private Verdict withoutViolation() {
         if (answeredTooLate) {
-            return Verdict.unknown("no replay began after all events and sums had been answered");
+            return Unknown.Kind.NO_FINAL_READ.because("no replay began after all events and sums had been answered");
         }
         if (acknowledged.isEmpty()) {
-            return Verdict.unknown("no event was acknowledged");
+            return Unknown.Kind.NOTHING_TESTED.because("no event was acknowledged");
         }
         return progress.hasCaughtUp()
                 ? Verdict.valid()

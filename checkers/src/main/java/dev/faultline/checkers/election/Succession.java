@@ -79,7 +79,7 @@ public record Succession(boolean stalls) implements Checker, TellsVacuity {
                     .orElseGet(() -> new Valid(List.of()));
             return new Finding(name(), verdict, details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 

@@ -102,7 +102,7 @@ public final class ConvergenceChecker implements Checker {
                             keys.add(FinalAnswers.of(key, operations, register, quiet, settlingNanos)));
             return new Finding(name(), verdict(history, quiet, keys), details(keys));
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -112,11 +112,11 @@ public final class ConvergenceChecker implements Checker {
         if (!wrong.isEmpty()) {
             Event fault = Quiet.unhealed(history);
             if (fault != null && wrong.stream().allMatch(key -> key.breach() != Breach.UNWRITTEN)) {
-                return Verdict.unknown(ConvergenceWitness.summary(wrong.get(0)) + "; but the last fault, "
-                        + fault.function() + ", was still active");
+                return Unknown.Kind.NO_FINAL_READ.because(ConvergenceWitness.summary(wrong.get(0))
+                        + "; but the last fault, " + fault.function() + ", was still active");
             }
             if (wrong.stream().allMatch(key -> key.breach() == Breach.DIFFERENT && key.mayHaveChanged())) {
-                return Verdict.unknown(ConvergenceWitness.summary(wrong.get(0))
+                return Unknown.Kind.UNKNOWN_OUTCOMES.because(ConvergenceWitness.summary(wrong.get(0))
                         + "; but a write of unknown outcome may have taken effect between the reads");
             }
             return Verdict.invalid(new ConvergenceWitness(keys.size(), wrong, quiet, history));
@@ -130,12 +130,12 @@ public final class ConvergenceChecker implements Checker {
                 .collect(Collectors.groupingBy(key -> key.undecided(nodes), LinkedHashMap::new, Collectors.toList()));
         if (!undecided.isEmpty()) {
             return Verdict.compose(undecided.entrySet().stream()
-                    .map(cause -> Verdict.unknown(told(cause.getValue()) + cause.getKey()))
+                    .map(cause -> Unknown.Kind.NO_FINAL_READ.because(told(cause.getValue()) + cause.getKey()))
                     .toList());
         }
         return keys.stream().anyMatch(FinalAnswers::isWritten)
                 ? Verdict.valid()
-                : Verdict.unknown("nothing was written, so the replicas had nothing to agree on");
+                : Unknown.Kind.NOTHING_TESTED.because("nothing was written, so the replicas had nothing to agree on");
     }
 
     private static String told(List<FinalAnswers> keys) {

@@ -1,5 +1,6 @@
 package dev.faultline.checkers.eventual;
 
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 
 /**
@@ -26,7 +27,7 @@ record Lag(Clusters clusters, Versions versions, int[] worst) {
         }
         return versions.least() > allowed
                 ? Verdict.invalid(LagWitness.of(key, versions, allowed, clusters, worst))
-                : Verdict.unknown(Telling.ofKey(key) + "reads return one of the latest " + versions
+                : Unknown.Kind.LIMIT.because(Telling.ofKey(key) + "reads return one of the latest " + versions
                         + " values, and the search for the exact number reached its step limit");
     }
 }

@@ -123,18 +123,18 @@ public final class LogChecker implements Checker, TellsLosses {
         try {
             return judge(history);
         } catch (MalformedOperation e) {
-            return unknown(String.valueOf(e.getMessage()));
+            return unknown(Unknown.Kind.UNREADABLE, String.valueOf(e.getMessage()));
         }
     }
 
-    private Judged unknown(String cause) {
-        return new Judged(new Finding(name(), new Unknown(cause), Map.of()), Optional.empty());
+    private Judged unknown(Unknown.Kind kind, String cause) {
+        return new Judged(new Finding(name(), kind.because(cause), Map.of()), Optional.empty());
     }
 
     private Judged judge(History history) {
         List<Operation> operations = history.operations();
         if (operations.isEmpty()) {
-            return unknown("the history is empty");
+            return unknown(Unknown.Kind.NOTHING_TESTED, "the history is empty");
         }
         LogBreaches breaches = new LogBreaches();
         Logs logs = Logs.of(operations, breaches);
@@ -160,38 +160,40 @@ public final class LogChecker implements Checker, TellsLosses {
         boolean mayLose = allowed.contains(LogAnomaly.LOST_WRITE);
         Verdict verdict = verdict(
                 breaches,
-                doubt(operations, polled, lost.unseen()).or(() -> mayLose ? Optional.empty() : unseen.doubt()));
+                doubt(operations, polled, lost.unseen())
+                        .or(() -> mayLose ? Optional.empty() : unseen.doubt().map(Verdict::unknown)));
         if (verdict instanceof Valid && !mayLose) {
             unseen.remark().ifPresent(remark -> details.put(Finding.REMARK, remark));
         }
         return new Judged(new Finding(name(), verdict, details), lost.losses());
     }
 
-    private Optional<String> doubt(List<Operation> operations, long polled, int unseen) {
+    private Optional<Verdict> doubt(List<Operation> operations, long polled, int unseen) {
         if (polled == 0) {
-            return Optional.of("no poll returned a message");
+            return Optional.of(Unknown.Kind.NOTHING_TESTED.because("no poll returned a message"));
         }
         if (!demands.contains(Demand.READ_IN_THE_END)) {
             return Optional.empty();
         }
         Operation last = operations.get(operations.size() - 1);
         if (!last.function().equals("read") || !last.isOk()) {
-            return Optional.of("the logs were not read at the end of the run");
+            return Optional.of(Unknown.Kind.NO_FINAL_READ.because("the logs were not read at the end of the run"));
         }
         return unseen > 0
                         && operations.stream().anyMatch(call -> call.function().equals("subscribe"))
-                ? Optional.of("the consumer group did not reach the end of the logs (acknowledged and never polled: "
-                        + unseen + ")")
+                ? Optional.of(Verdict.unknown(
+                        "the consumer group did not reach the end of the logs (acknowledged and never polled: " + unseen
+                                + ")"))
                 : Optional.empty();
     }
 
-    private Verdict verdict(LogBreaches breaches, Optional<String> doubt) {
+    private Verdict verdict(LogBreaches breaches, Optional<Verdict> doubt) {
         List<LogAnomaly> found = Arrays.stream(LogAnomaly.values())
                 .filter(anomaly -> breaches.count(anomaly) > 0 && !allowed.contains(anomaly))
                 .toList();
         if (!found.isEmpty()) {
             return Verdict.invalid(new LogWitness(breaches, found));
         }
-        return doubt.isPresent() ? Verdict.unknown(doubt.get()) : Verdict.valid();
+        return doubt.orElseGet(Verdict::valid);
     }
 }

@@ -113,7 +113,7 @@ public final class StalenessChecker implements Checker, TellsVacuity {
             freshness.tell(details);
             return new Finding(name(), verdicts.isEmpty() ? Verdict.valid() : Verdict.compose(verdicts), details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), details);
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), details);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -73,7 +74,7 @@ public final class FilesChecker implements Checker, TellsLosses {
         try {
             return verdict(Directory.allOf(history));
         } catch (MalformedOperation e) {
-            return Verdict.unknown(String.valueOf(e.getMessage()));
+            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
     }
 
@@ -88,7 +89,7 @@ public final class FilesChecker implements Checker, TellsLosses {
                 .toList();
         return doubts.isEmpty()
                 ? losses.verdict()
-                : Verdict.unknown("the final state of " + doubts.size() + " of " + directories.size()
+                : Unknown.Kind.NO_FINAL_READ.because("the final state of " + doubts.size() + " of " + directories.size()
                         + " directories is not known, first " + doubts.get(0));
     }
 

@@ -72,7 +72,7 @@ public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity
             details.put("ms of overlap", overlaps.nanos() / 1_000_000);
             return new Finding(name(), judge(locks), details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 

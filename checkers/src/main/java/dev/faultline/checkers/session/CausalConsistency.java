@@ -11,6 +11,7 @@ import dev.faultline.checkers.txn.RwRegisterChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
@@ -119,7 +120,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         }
         CausalPast.Walked walked = CausalPast.of(accesses);
         if (walked.tooWide()) {
-            return Verdict.unknown(CausalPast.TOO_WIDE);
+            return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
         }
         Older older = walked.older();
         if (!walked.circle().isEmpty() || older.hasMiss()) {
@@ -163,10 +164,12 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         for (int session = first; session < end; session++) {
             Older older = view.of(session);
             if (view.isOverBudget()) {
-                return Optional.of(Verdict.unknown("the search reached its limit of " + budget.steps() + " steps"));
+                return Optional.of(
+                        Unknown.Kind.LIMIT.because("the search reached its limit of " + budget.steps() + " steps"));
             }
             if (budget.cancelled().getAsBoolean() || budget.late().getAsBoolean()) {
-                return Optional.of(Verdict.unknown("the search stopped before it had checked every session"));
+                return Optional.of(
+                        Unknown.Kind.LIMIT.because("the search stopped before it had checked every session"));
             }
             if (older.hasMiss() || end - first == 1 || older.size() > many) {
                 Optional<Verdict> broken = alone(session, older, accesses, view);

@@ -8,6 +8,7 @@ import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.MultiRegister;
 import dev.faultline.checkers.model.Register;
 import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ record Registers(KeyBy keyBy, Register each) {
         try {
             steps = Steps.of(history, keyBy, each);
         } catch (MalformedOperation e) {
-            return Verdict.unknown(String.valueOf(e.getMessage()));
+            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
         Accesses accesses = Accesses.of(steps);
         if (accesses.impossible != Accesses.NONE) {
@@ -44,7 +45,7 @@ record Registers(KeyBy keyBy, Register each) {
             return verdict;
         }
         if (accesses.ambiguous != Accesses.NONE) {
-            return Verdict.unknown("it is unknown which write process "
+            return Unknown.Kind.UNREADABLE.because("it is unknown which write process "
                     + steps.operation(accesses.ambiguous).process() + " read: " + steps.shown(accesses.ambiguous)
                     + " was written more than once");
         }
@@ -52,7 +53,8 @@ record Registers(KeyBy keyBy, Register each) {
     }
 
     static Verdict onlyBySteps(Operation transaction) {
-        return Verdict.unknown("multi-step transactions were only checked step by step, such as " + transaction);
+        return Unknown.Kind.UNREADABLE.because(
+                "multi-step transactions were only checked step by step, such as " + transaction);
     }
 
     Optional<String> vacuity(History history) {

@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
@@ -164,7 +165,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
             boolean all = guarantees.contains(SessionGuarantee.MONOTONIC_WRITES);
             CausalPast.Walked walked = all ? CausalPast.of(accesses) : CausalPast.ofReads(accesses);
             if (walked.tooWide()) {
-                return Verdict.unknown(CausalPast.TOO_WIDE);
+                return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
             }
             older = walked.older();
             causes = walked.circle();
@@ -184,7 +185,8 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         }
         IntArrayList circle = order.circleOfOneRegister();
         if (circle == null) {
-            return Verdict.unknown("the search for an order of each register's writes reached its step limit");
+            return Unknown.Kind.LIMIT.because(
+                    "the search for an order of each register's writes reached its step limit");
         }
         return circle.isEmpty() ? Verdict.valid() : Verdict.invalid(telling.circle(circle));
     }

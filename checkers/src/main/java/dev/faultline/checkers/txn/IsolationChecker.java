@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Map;
 
@@ -45,7 +46,8 @@ abstract class IsolationChecker implements Checker {
         try {
             return analyze(history);
         } catch (MalformedOperation | Undecided e) {
-            return new Finding(name, Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+            Unknown.Kind kind = e instanceof Undecided ? Unknown.Kind.LIMIT : Unknown.Kind.UNREADABLE;
+            return new Finding(name, kind.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 }

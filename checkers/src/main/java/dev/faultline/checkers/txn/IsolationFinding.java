@@ -1,6 +1,7 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,12 +58,12 @@ final class IsolationFinding {
     Finding find(String checker, int reads) {
         boolean byReads = !anomalies.isEmpty();
         boolean complete;
-        Verdict verdict = reads == 0 ? Verdict.unknown("no read was answered") : Verdict.valid();
+        Verdict verdict = reads == 0 ? Unknown.Kind.NOTHING_TESTED.because("no read was answered") : Verdict.valid();
         try {
             anomalies.addAll(reads == 0 ? List.of() : levels.broken(level, byReads));
             complete = levels.isComplete();
         } catch (Undecided e) {
-            verdict = Verdict.unknown(String.valueOf(e.getMessage()));
+            verdict = Unknown.Kind.LIMIT.because(String.valueOf(e.getMessage()));
             complete = false;
         }
         Anomaly lost = loss;

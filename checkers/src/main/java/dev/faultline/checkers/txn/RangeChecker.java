@@ -2,6 +2,7 @@ package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +44,10 @@ public final class RangeChecker extends IsolationChecker {
                 .find(name(), dependencies.queries());
         return found.verdict().equals(Verdict.valid()) && !dependencies.anyMatch()
                 ? new Finding(
-                        name(), Verdict.unknown("no query returned a row that another transaction inserted"), Map.of())
+                        name(),
+                        Unknown.Kind.NOTHING_TESTED.because(
+                                "no query returned a row that another transaction inserted"),
+                        Map.of())
                 : found;
     }
 }

@@ -46,7 +46,7 @@ class MonotonicCheckerTest {
               process 0 read 7 at 0.001 s, and later process 0 read 6 at 0.005 s\
             """);
         assertThat(CHECKER.check(Calls.history("0 read; 0 ok x")))
-                .isEqualTo(new Unknown("process 0  read -> x: expected a number"));
+                .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  read -> x: expected a number"));
     }
 
     @Test

@@ -119,6 +119,18 @@ class TaskCheckerTest {
     }
 
     @Test
+    void a_task_that_is_listed_twice_with_one_effect_each_took_effect_twice() {
+        Event[] submitted = {Event.invoke(0, "submit", 1L), Event.ok(0, "submit", 1L)};
+        assertThat(find(all(submitted, listed(1, task(1, "done", 1), task(1, "done", 1))))
+                        .verdict()
+                        .word())
+                .isEqualTo("invalid");
+        assertThat(find(all(submitted, listed(1, task(1, "done", 1)), listed(1, task(1, "done", 1))))
+                        .verdict())
+                .isInstanceOf(Valid.class);
+    }
+
+    @Test
     void the_json_fields_keep_their_released_names() {
         Event[] events = all(listed(1, task(9, "submitted", 0)));
         assertThat(witness(events).toData()).containsEntry("listed though nobody had submitted it", List.of("9"));
@@ -128,7 +140,8 @@ class TaskCheckerTest {
     @Test
     void without_a_list_after_the_last_acknowledgement_nothing_is_known() {
         assertThat(find(all(submitted(0, 1), listed(1), submitted(0, 2))).verdict())
-                .isEqualTo(new Unknown("no list was answered after the last submission had been acknowledged"));
+                .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
+                        "no list was answered after the last submission had been acknowledged"));
     }
 
     @Test

@@ -58,7 +58,12 @@ final class TaskOracle {
     private long effects(int list, long id) {
         return row(list, id).isEmpty()
                 ? -1
-                : (Long) Objects.requireNonNull(row(list, id).get(2));
+                : ((List<?>) Objects.requireNonNull(events.get(list).value()))
+                        .stream()
+                                .map(entry -> (List<?>) entry)
+                                .filter(row -> Objects.equals(row.get(0), id))
+                                .mapToLong(row -> (Long) row.get(2))
+                                .sum();
     }
 
     private String state(int list, long id) {

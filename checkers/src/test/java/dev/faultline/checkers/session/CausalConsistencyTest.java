@@ -13,6 +13,7 @@ import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.Register;
 import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ class CausalConsistencyTest {
         CausalConsistency checker = CausalConsistency.of(CAUSAL).keyBy(KeyBy.VALUE_TUPLE);
         assertThat(checker.check(history)).isInstanceOf(Valid.class);
         assertThat(checker.budget(Budget.steps(5_000)).check(history))
-                .isEqualTo(Verdict.unknown("the search reached its limit of 5000 steps"));
+                .isEqualTo(Unknown.Kind.LIMIT.because("the search reached its limit of 5000 steps"));
     }
 
     @Test

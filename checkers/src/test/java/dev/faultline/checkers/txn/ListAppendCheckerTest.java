@@ -116,7 +116,8 @@ class ListAppendCheckerTest {
 
     @Test
     void what_says_nothing_of_order_is_unknown() {
-        assertThat(new ListAppendChecker().check(history("ax1; ax2"))).isEqualTo(new Unknown("no read was answered"));
+        assertThat(new ListAppendChecker().check(history("ax1; ax2")))
+                .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
         assertThat(new ListAppendChecker().check(history("ax1; ax1; rx1")))
                 .isInstanceOfSatisfying(
                         Unknown.class, u -> assertThat(u.cause()).contains("more than once"));

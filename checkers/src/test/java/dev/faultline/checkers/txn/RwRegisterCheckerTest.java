@@ -226,7 +226,8 @@ class RwRegisterCheckerTest {
 
     @Test
     void what_nobody_can_know_is_unknown_with_its_cause() {
-        assertThat(new RwRegisterChecker().check(history("wx1; wx2"))).isEqualTo(new Unknown("no read was answered"));
+        assertThat(new RwRegisterChecker().check(history("wx1; wx2")))
+                .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
         assertThat(new RwRegisterChecker().check(history("wx1; wx1; rx1")))
                 .isInstanceOfSatisfying(
                         Unknown.class, u -> assertThat(u.cause()).contains("more than once"));
@@ -252,7 +253,7 @@ class RwRegisterCheckerTest {
                 Finding finding = checker.at(level).find(history);
                 Verdict verdict = finding.verdict();
                 IsolationTest.assertRulesOutNoneOf(kept, finding, level, seed);
-                if (!verdict.equals(new Unknown("no read was answered"))
+                if (!verdict.equals(Unknown.Kind.NOTHING_TESTED.because("no read was answered"))
                         && !verdict.word().equals(kept.contains(level) ? "valid" : "invalid")) {
                     throw new AssertionError(
                             "%s, seed %d: %s is not %s".formatted(level.word(), seed, history.operations(), verdict));
@@ -307,7 +308,7 @@ class RwRegisterCheckerTest {
                 IsolationTest.assertRulesOutNoneOf(kept, finding, level, seed);
                 seen.merge(level.word() + " " + verdict.word(), 1, Integer::sum);
                 String expected = kept.contains(level) ? "valid" : "invalid";
-                if (!verdict.equals(new Unknown("no read was answered"))
+                if (!verdict.equals(Unknown.Kind.NOTHING_TESTED.because("no read was answered"))
                         && !verdict.word().equals(expected)) {
                     throw new AssertionError("%s, seed %d: expected %s of %s, not %s"
                             .formatted(level.word(), seed, expected, history.operations(), verdict));

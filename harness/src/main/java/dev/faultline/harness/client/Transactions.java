@@ -105,6 +105,14 @@ public interface Transactions extends Service {
         default boolean serializesAcrossNodes() {
             return true;
         }
+
+        /**
+         * Whether, with these options, the level serializable also keeps the real-time order of transactions. Workloads
+         * then check strict serializability by default. Default: false.
+         */
+        default boolean serializesInRealTime(Options options) {
+            return false;
+        }
     }
 
     /** Whether the clients request serializable transactions with these options, and the system provides them. */

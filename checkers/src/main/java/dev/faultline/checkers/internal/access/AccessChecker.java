@@ -13,6 +13,7 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ public record AccessChecker(boolean perNode) implements Checker, TellsVacuity {
         try {
             decisions = decisions(history);
         } catch (MalformedOperation e) {
-            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
         List<Decision> wrong = decisions.stream().filter(Decision::isWrong).toList();
         Map<String, Object> details = new LinkedHashMap<>();

@@ -9,6 +9,7 @@ import dev.faultline.checkers.internal.Parts;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ abstract class AllOrNothing implements Checker {
             }
             return new Finding(name(), new Judging(changes, reads).verdict(), details(changes.values()));
         } catch (MalformedOperation e) {
-            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -152,9 +153,10 @@ abstract class AllOrNothing implements Checker {
                         effects == null ? unfinished(read, unfinished(read), finals.quietNanos(read)) : of(effects));
             }
             if (verdicts.isEmpty()) {
-                return Verdict.unknown("the final state is unknown: no read succeeded after the last " + noun);
+                return Unknown.Kind.NO_FINAL_READ.because(
+                        "the final state is unknown: no read succeeded after the last " + noun);
             }
-            vacuity(changes.values()).map(Verdict::unknown).ifPresent(verdicts::add);
+            vacuity(changes.values()).map(Unknown.Kind.NOTHING_TESTED::because).ifPresent(verdicts::add);
             return Verdict.compose(verdicts);
         }
 
@@ -185,7 +187,7 @@ abstract class AllOrNothing implements Checker {
             }
             return open == null
                     ? Verdict.valid()
-                    : Verdict.unknown("the last read shows a part of " + noun + " " + open.id()
+                    : Unknown.Kind.UNKNOWN_OUTCOMES.because("the last read shows a part of " + noun + " " + open.id()
                             + ", which may have begun during that read; one more read would decide");
         }
 

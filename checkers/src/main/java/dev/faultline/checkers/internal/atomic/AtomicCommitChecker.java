@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.internal.Parts;
 import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.Collection;
@@ -82,7 +83,7 @@ public final class AtomicCommitChecker extends AllOrNothing {
         String what = names.size() + (names.size() == 1 ? " transaction was" : " transactions were")
                 + " still in doubt " + new Moment(quietNanos) + " after the final reads began";
         if (quietNanos < TimeUnit.SECONDS.toNanos(settleSeconds)) {
-            return Verdict.unknown(
+            return Unknown.Kind.NO_FINAL_READ.because(
                     what + ", but no read succeeded after the " + settleSeconds + " s that the option settle allows");
         }
         return Verdict.invalid(Witness.of(

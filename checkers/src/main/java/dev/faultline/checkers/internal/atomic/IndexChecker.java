@@ -9,6 +9,7 @@ import dev.faultline.checkers.internal.Parts;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public record IndexChecker(long settleSeconds) implements Checker {
                     : eventually(FinalReads.of(changes, comparisons), changes);
             return new Finding(name(), verdict, details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -89,7 +90,7 @@ public record IndexChecker(long settleSeconds) implements Checker {
                         + " after the final comparisons began, and the option settle allows " + settleSeconds + " s";
                 verdicts.add(
                         finals.quietNanos(read) < TimeUnit.SECONDS.toNanos(settleSeconds)
-                                ? Verdict.unknown(when)
+                                ? Unknown.Kind.NO_FINAL_READ.because(when)
                                 : Verdict.invalid(witness(read, changes, when)));
             }
         }
@@ -102,7 +103,8 @@ public record IndexChecker(long settleSeconds) implements Checker {
                                 .collection(read.result(), "table")
                                 .isEmpty())
                 ? Verdict.valid()
-                : Verdict.unknown("no comparison that counts found a row, so the index was not tested");
+                : Unknown.Kind.NOTHING_TESTED.because(
+                        "no comparison that counts found a row, so the index was not tested");
     }
 
     /** For each row on which the two differ, how many more times the index has it than the table. */

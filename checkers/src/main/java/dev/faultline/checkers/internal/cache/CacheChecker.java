@@ -9,6 +9,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public record CacheChecker(long staleMillis) implements Checker, TellsVacuity {
         try {
             return judge(history, Access.byKey(history));
         } catch (MalformedOperation e) {
-            return new Finding(name(), Verdict.unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 

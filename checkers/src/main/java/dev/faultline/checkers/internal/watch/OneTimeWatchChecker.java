@@ -7,11 +7,14 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the session lost its connection in that time.
  */
 public final class OneTimeWatchChecker implements Checker {
+    private static final String COUNTS_WRITES = "the version counts the writes";
+
     private record State(Object key, long version) {
         static State of(Fields fields) {
             return new State(fields.key(fields.get("key")), fields.revision(fields.get("version")));
@@ -67,19 +72,58 @@ public final class OneTimeWatchChecker implements Checker {
                     revisions.putIfAbsent(State.of(fields), fields.revision(fields.get("revision")));
                 }
             }
+            checkVersions(history, violations);
             for (Operation observation : observations) {
                 sessions.computeIfAbsent(observation.process(), none -> new Session(revisions, violations))
                         .observe(new Fields(observation));
             }
         } catch (MalformedOperation e) {
-            return Verdict.unknown(String.valueOf(e.getMessage()));
+            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
         if (!violations.isEmpty()) {
             return Verdict.invalid(Violation.witness(violations));
         }
         return sessions.values().stream().anyMatch(session -> session.notifications > 0)
                 ? Verdict.valid()
-                : Verdict.unknown("no watch was triggered");
+                : Unknown.Kind.NOTHING_TESTED.because("no watch was triggered");
+    }
+
+    /** Each write raises the version of its key by one. A repeated version means a lost write, and a skipped one a repeated write. */
+    private static void checkVersions(History history, List<Violation> violations) {
+        Map<Object, Long> sent = new HashMap<>();
+        Map<Object, TreeMap<Long, Operation>> acknowledged = new LinkedHashMap<>();
+        for (Operation write : history.judged()) {
+            if (!write.function().equals("write")) {
+                continue;
+            }
+            Fields fields = new Fields(write);
+            sent.merge(write.isOk() ? State.of(fields).key : fields.key(write.argument()), 1L, Long::sum);
+            if (write.isOk()) {
+                State state = State.of(fields);
+                Operation other = acknowledged
+                        .computeIfAbsent(state.key, key -> new TreeMap<>())
+                        .put(state.version, write);
+                if (other != null) {
+                    violations.add(new Violation(
+                            COUNTS_WRITES,
+                            write,
+                            Violation.who(write) + " wrote " + state + ", which another write had produced too",
+                            List.of(Cited.context(other, "wrote the same version"))));
+                }
+            }
+        }
+        acknowledged.forEach((key, writes) -> {
+            long versions = writes.lastKey() - writes.firstKey() + 1;
+            if (versions > sent.getOrDefault(key, 0L)) {
+                Operation last = writes.lastEntry().getValue();
+                violations.add(new Violation(
+                        COUNTS_WRITES,
+                        last,
+                        "key " + Edn.print(key) + " went through " + versions + " versions in at most " + sent.get(key)
+                                + " writes",
+                        List.of()));
+            }
+        });
     }
 
     private static final class Session {

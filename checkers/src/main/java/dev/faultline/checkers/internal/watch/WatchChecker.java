@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ public final class WatchChecker implements Checker {
         try {
             return check(List.copyOf(history.operations()));
         } catch (MalformedOperation e) {
-            return Verdict.unknown(String.valueOf(e.getMessage()));
+            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
     }
 
@@ -82,7 +83,7 @@ public final class WatchChecker implements Checker {
             return Verdict.unknown(behind.size() + " of the watches had not caught up when the history ended, so it"
                     + " is unknown whether their last events are late or lost; " + behind.get(0));
         }
-        return events.isEmpty() ? Verdict.unknown("no watch delivered an event") : Verdict.valid();
+        return events.isEmpty() ? Unknown.Kind.NOTHING_TESTED.because("no watch delivered an event") : Verdict.valid();
     }
 
     /** Adds the violations of the watches, and returns a sentence for each watch that lacks its last events. */

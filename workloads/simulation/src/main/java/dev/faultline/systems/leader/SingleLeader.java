@@ -90,6 +90,11 @@ public final class SingleLeader extends ReferenceSystem
     }
 
     @Override
+    public boolean serializesInRealTime(Options options) {
+        return readGuarantee(options) == ReadGuarantee.LINEARIZABLE;
+    }
+
+    @Override
     public ReadGuarantee readGuarantee(Options options) {
         boolean askedOfLeader = !Set.of("local", "session").contains(options.get("reads"));
         return askedOfLeader && options.get("replication").equals("quorum")

@@ -187,4 +187,11 @@ public final class Access implements Workload<Permissions> {
     public Checker checker(Options options) {
         return new AccessChecker(isPerNode(options));
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return read(options).equals(UNCHECKED_READ)
+                ? List.of("whether reads follow the permissions (--option check-reads=yes)")
+                : List.of();
+    }
 }

@@ -5,6 +5,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.atomic.IndexChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Row;
 import dev.faultline.harness.client.Transactions.Transaction;
@@ -18,6 +19,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
+import dev.faultline.workloads.internal.LostWrites;
 import dev.faultline.workloads.internal.Rows;
 import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
@@ -39,13 +41,20 @@ public final class Index implements Workload<Transactions> {
     private static final String COMPARE = "compare";
     private static final int VALUES = 100;
     private static final int VALUES_COMPARED = 25;
+    private static final List<Long> ALL_VALUES = List.of(0L, (long) VALUES);
 
     @Override
     public List<Option> options() {
         return List.of(
                 Option.number("keys", "the number of rows", 100, 1),
                 KeyDistribution.OPTION,
-                Settling.option("an index that may lag; with 0, the index must always agree with the table", 0));
+                Settling.option("an index that may lag; with 0, the index must always agree with the table", 0),
+                LostWrites.FINAL_READS);
+    }
+
+    @Override
+    public Map<String, String> defaults(SystemUnderTest system, Options options) {
+        return Replicas.defaults(system, options);
     }
 
     @Override
@@ -97,8 +106,7 @@ public final class Index implements Workload<Transactions> {
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return Settling.onEachNode(
-                shape, Settling.await(new Operation(COMPARE, List.of(0L, (long) VALUES)), Index::agrees, options));
+        return Settling.onEachNode(shape, Settling.await(new Operation(COMPARE, ALL_VALUES), Index::agrees, options));
     }
 
     /** Whether the result has the same rows twice. A client program may return them in any order. */
@@ -162,6 +170,22 @@ public final class Index implements Workload<Transactions> {
 
     @Override
     public Checker checker(Options options) {
-        return new IndexChecker(Settling.seconds(options));
+        return new LostWrites(Index::writes, Index::table).after(new IndexChecker(Settling.seconds(options)), options);
+    }
+
+    private static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation call) {
+        if (call.function().equals("write") && call.argument() instanceof List<?> row) {
+            return List.of(new LostWrites.Write(call, part(row, 0), part(row, 1)));
+        }
+        return call.argument() instanceof Long deleted ? List.of(new LostWrites.Write(call, deleted, null)) : List.of();
+    }
+
+    /** A comparison of all values returns the whole table. A client program names its fields with strings. */
+    private static Map<Long, ?> table(dev.faultline.checkers.history.Operation call, Set<Long> keys) {
+        return call.function().equals(COMPARE)
+                        && ALL_VALUES.equals(call.argument())
+                        && call.result() instanceof Map<?, ?> sides
+                ? Rows.values(sides.get(sides.containsKey(TABLE) ? TABLE : TABLE.name()), keys)
+                : Map.of();
     }
 }

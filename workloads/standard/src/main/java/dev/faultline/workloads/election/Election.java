@@ -133,4 +133,9 @@ public final class Election implements Workload<ElectionClient> {
     public Checker checker(Options options) {
         return new Succession(options.number("stall-after") > 0);
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return options.number("stall-after") == 0 ? List.of("leaders that stall (--option stall-after=2)") : List.of();
+    }
 }

@@ -159,4 +159,11 @@ public final class SharedFiles implements Workload<Directories> {
     public Checker checker(Options options) {
         return options.get(CONSISTENCY).equals(DURABLE) ? FilesChecker.durable() : FilesChecker.closeToOpen();
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return options.get(CONSISTENCY).equals(DURABLE)
+                ? List.of("stale reads (--option consistency=close-to-open)")
+                : List.of();
+    }
 }

@@ -4,6 +4,9 @@ import static dev.faultline.harness.generator.Generators.concurrentKeys;
 import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.once;
 
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.lock.MutualExclusion;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Locks;
@@ -15,16 +18,18 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Locks with leases, each protecting a resource that its holders write to. As many clients share a lock as there are
- * nodes. A holder that stalls for longer than its lease still believes that it holds the lock, and writes (Kleppmann,
+ * nodes, but at least two. A holder that stalls for longer than its lease still believes that it holds the lock, and writes (Kleppmann,
  * "How to do distributed locking", 2016). That is harmless if the resource rejects older fencing tokens, and a
  * violation otherwise.
  */
@@ -87,16 +92,24 @@ public final class Lock implements Workload<LockClient> {
     @Override
     public Generator operations(Shape shape, Options options) {
         Holder.Settings settings = new Holder.Settings(lease(options), options.number("stalls"));
-        return concurrentKeys(group(shape.nodes()), Long::toString, lock -> eachThread(Holder.of(settings)));
+        return concurrentKeys(contenders(shape, options), Long::toString, lock -> eachThread(Holder.of(settings)));
     }
 
     /** Every client reads the resource of its lock. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        List<String> locks = IntStream.range(0, shape.clients() / group(shape.nodes()))
+        List<String> locks = IntStream.range(0, shape.clients() / contenders(shape, options))
                 .mapToObj(Integer::toString)
                 .toList();
-        return concurrentKeys(group(shape.nodes()), locks, lock -> eachThread(once(READ)));
+        return concurrentKeys(contenders(shape, options), locks, lock -> eachThread(once(READ)));
+    }
+
+    /** How many clients share a lock. On a single node they form pairs, since a client cannot compete with itself. */
+    private int contenders(Shape shape, Options options) {
+        if (shape.nodes() > 1 || OldReplay.is(options)) {
+            return group(shape.nodes());
+        }
+        return shape.clients() % 2 == 0 ? 2 : shape.clients();
     }
 
     @Override
@@ -121,6 +134,29 @@ public final class Lock implements Workload<LockClient> {
 
     @Override
     public Checker checker(Options options) {
-        return new MutualExclusion(lease(options).toMillis());
+        Checker exclusion = new MutualExclusion(lease(options).toMillis());
+        return new ExtendedChecker(exclusion, (history, found) -> found, history -> lack(history, exclusion));
+    }
+
+    /**
+     * Fencing keeps the writes in order even if the system grants every request. Holds also overlap when holders stall, but
+     * then the other clients are refused many times during each hold.
+     */
+    private static Optional<String> lack(History history, Checker exclusion) {
+        long granted = history.ok("acquire").size();
+        long refused = history.operations().stream()
+                .filter(call -> call.function().equals("acquire") && call.outcome() == Outcome.FAIL)
+                .count();
+        return refused < granted
+                        && exclusion.find(history).details().get("overlapping holds") instanceof Integer overlaps
+                        && 2L * overlaps > granted
+                ? Optional.of("the locks may exclude nobody: " + granted + " acquires succeeded, only " + refused
+                        + " failed, and " + overlaps + " pairs of holds overlapped")
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return options.number("stalls") == 0 ? List.of("holders that stall (--option stalls=30)") : List.of();
     }
 }

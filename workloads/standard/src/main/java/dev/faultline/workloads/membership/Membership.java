@@ -175,4 +175,9 @@ public final class Membership implements Workload<Memberships> {
     public Checker checker(Options options) {
         return Register.checkerIgnoring(CHANGES);
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return List.of("the lists of members (--workload views)");
+    }
 }

@@ -9,6 +9,8 @@ import static dev.faultline.harness.generator.Role.others;
 import static dev.faultline.harness.generator.Role.role;
 
 import dev.faultline.checkers.collections.ViewsChecker;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Memberships;
 import dev.faultline.harness.client.Workload;
@@ -22,7 +24,12 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,6 +40,10 @@ public final class Views implements Workload<Memberships> {
     private static final Operation MEMBERS = Operation.of("members");
     private static final Duration FINAL_PAUSE = Duration.ofMillis(500);
     private static final int SPARED = 2;
+
+    /** A member that returns sooner than this may never be missed. */
+    private static final Duration TO_SPREAD = Duration.ofSeconds(1);
+
     private static final long FINAL_QUESTIONS = 20;
     private static final Option FIRST_CHANGES = Option.oneOf(
             "first-changes",
@@ -132,6 +143,35 @@ public final class Views implements Workload<Memberships> {
 
     @Override
     public Checker checker(Options options) {
-        return new ViewsChecker();
+        return new ExtendedChecker(new ViewsChecker(), (history, found) -> found, Views::lack);
+    }
+
+    /** If every removed member was added again, a system that ignores all changes has the right views in the end. */
+    private static Optional<String> lack(History history) {
+        Map<Object, Long> removedAt = new HashMap<>();
+        Set<Object> everRemoved = new HashSet<>();
+        boolean overdue = false;
+        for (var call : history.operations()) {
+            if (call.function().equals("add")) {
+                removedAt.remove(call.argument());
+            } else if (call.isOk() && call.function().equals("remove")) {
+                removedAt.put(call.argument(), call.completedAt());
+                everRemoved.add(call.argument());
+            } else if (call.isOk() && call.result() instanceof Collection<?> view) {
+                if (!view.containsAll(everRemoved)) {
+                    return Optional.empty();
+                }
+                overdue |= removedAt.values().stream().anyMatch(at -> call.invokedAt() - at >= TO_SPREAD.toNanos());
+            }
+        }
+        return overdue
+                ? Optional.of(
+                        "no node ever reported that a removed member was gone, so removals may have had no effect (raise the option change-interval if they take long to spread)")
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return changes(options) ? List.of() : List.of("changes of membership (--option changes=yes)");
     }
 }

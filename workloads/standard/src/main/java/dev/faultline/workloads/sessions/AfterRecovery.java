@@ -3,6 +3,7 @@ package dev.faultline.workloads.sessions;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Map;
 
@@ -35,6 +36,7 @@ record AfterRecovery(Checker checker) implements Checker {
                         event -> !event.process().isClient() && event.function().equals(RECOVER));
         return recovered
                 ? checker.find(history)
-                : new Finding(name(), Verdict.unknown("the run ended before its final reads"), Map.of());
+                : new Finding(
+                        name(), Unknown.Kind.NO_FINAL_READ.because("the run ended before its final reads"), Map.of());
     }
 }

@@ -7,6 +7,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.checkers.eventual.ConvergenceChecker;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.session.SessionPromises;
@@ -137,7 +138,16 @@ public final class Sessions implements Workload<Registers> {
         return asked.equals(CONVERGENCE)
                 ? new AfterRecovery(
                         ConvergenceChecker.of(CasRegister.ofNothing()).keyBy(KeyBy.VALUE_TUPLE))
-                : SessionPromises.named(asked, dev.faultline.checkers.model.Register.ofNothing(), KeyBy.VALUE_TUPLE)
-                        .orElseThrow();
+                : ExtendedChecker.needing(
+                        SessionPromises.named(
+                                        asked, dev.faultline.checkers.model.Register.ofNothing(), KeyBy.VALUE_TUPLE)
+                                .orElseThrow(),
+                        call -> call.function().equals("read") && call.pair().second() != null,
+                        "no read returned a value");
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return replicas(options).isPresent() ? Replicas.notChecked(options) : List.of();
     }
 }

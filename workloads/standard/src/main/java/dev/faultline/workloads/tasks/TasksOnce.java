@@ -168,4 +168,9 @@ public final class TasksOnce implements Workload<Tasks>, SpreadsWork {
     public Checker checker(Options options) {
         return new TaskChecker();
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return Replicas.notChecked(options);
+    }
 }

@@ -3,6 +3,7 @@ package dev.faultline.workloads.txn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Optional;
@@ -47,7 +48,7 @@ record EnoughEvidence(Checker checker, BiFunction<History, Finding, Optional<Str
             return found;
         }
         return lack.apply(history, found)
-                .map(why -> new Finding(found.checker(), Verdict.unknown(why), found.details()))
+                .map(why -> new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(why), found.details()))
                 .orElse(found);
     }
 }

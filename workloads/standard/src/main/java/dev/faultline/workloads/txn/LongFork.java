@@ -118,4 +118,9 @@ public final class LongFork extends RowWorkload {
                 partialReads.values().stream().filter(reads -> reads > 1).count(),
                 "groups of keys that were read twice while partly written");
     }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return List.of("lost writes (--workload append)");
+    }
 }

@@ -6,7 +6,13 @@ import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.collections.MonotonicChecker;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Transactions.Transaction;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -14,8 +20,15 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.LostWrites;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +40,22 @@ public final class Monotonic extends RowWorkload {
     private static final Option ACROSS = Option.oneOf(
             "across-processes",
             "yes: a read must not return a lower value than any client read earlier; no: it must not return a lower"
-                    + " value than the same client read earlier",
+                    + " value than the same client read earlier. The default depends on the system's guarantees",
             "no",
             "yes");
 
     @Override
     public List<Option> options() {
-        return List.of(ACROSS, WriteNodes.OPTION);
+        return List.of(ACROSS, WriteNodes.OPTION, LostWrites.FINAL_READS);
+    }
+
+    @Override
+    public Map<String, String> defaults(SystemUnderTest system, Options options) {
+        Map<String, String> defaults = new HashMap<>(Replicas.defaults(system, options));
+        if (Replicas.Demand.of(system, options) == Replicas.Demand.LINEARIZABLE && !OldReplay.is(options)) {
+            defaults.put(ACROSS.name(), "yes");
+        }
+        return defaults;
     }
 
     @Override
@@ -67,8 +89,57 @@ public final class Monotonic extends RowWorkload {
     public Checker checker(Options options) {
         MonotonicChecker checker = new MonotonicChecker();
         return new EnoughEvidence(
-                options.get(ACROSS.name()).equals("yes") ? checker.acrossProcesses() : checker,
+                new ExtendedChecker(
+                        isAcross(options) ? checker.acrossProcesses() : checker,
+                        (history, found) -> count(history, found, options),
+                        history -> Optional.empty()),
                 (history, found) -> lack(history));
+    }
+
+    private static boolean isAcross(Options options) {
+        return options.get(ACROSS.name()).equals("yes");
+    }
+
+    /** The number must account for the increments. It need not start at 0, so growth is measured from the lowest read. */
+    private static Finding count(History history, Finding found, Options options) {
+        var reads = history.ok(READ).stream()
+                .filter(read -> read.result() instanceof Long)
+                .sorted(Comparator.comparingLong(read -> number(read.result())))
+                .toList();
+        if (reads.isEmpty()) {
+            return found;
+        }
+        var highest = reads.get(reads.size() - 1);
+        long growth = number(highest.result()) - number(reads.get(0).result());
+        long sent = history.judged().stream()
+                .filter(call -> call.function().equals(INCREMENT))
+                .count();
+        if (growth > sent) {
+            return new Finding(
+                    found.checker(),
+                    Verdict.invalid(Witness.of(
+                            "the number grew by " + growth + ", but at most " + sent
+                                    + " increments can have taken effect",
+                            Cited.context(reads.get(0), "read the lowest value"),
+                            Cited.culprit(highest, "read the highest value"))),
+                    found.details());
+        }
+        var acknowledged = history.ok(INCREMENT);
+        var last = LostWrites.finalReads(history, acknowledged).stream()
+                .filter(read -> read.result() instanceof Long)
+                .max(Comparator.comparingLong(read -> number(read.result())));
+        // Increments are indistinguishable, so the latest ones count as the missing ones.
+        List<LostWrites.Loss> losses = last.stream()
+                .flatMap(read -> acknowledged.stream()
+                        .sorted(Comparator.comparingInt(increment -> increment.completedRank()))
+                        .skip(Math.max(0, number(read.result())))
+                        .map(increment -> new LostWrites.Loss(increment, read)))
+                .toList();
+        return LostWrites.judge(found, losses, options);
+    }
+
+    private static long number(@Nullable Object result) {
+        return (Long) Objects.requireNonNull(result);
     }
 
     /** The checker ignores reads of null, which could hide that the number was lost. */
@@ -78,5 +149,12 @@ public final class Monotonic extends RowWorkload {
         return values.contains(null)
                 ? Optional.of("a read returned null; a client must return 0 if the number was never incremented")
                 : EnoughEvidence.tooFew(values.size(), "different values in reads");
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return isAcross(options)
+                ? List.of()
+                : List.of("the order of reads by different clients (--option across-processes=yes)");
     }
 }

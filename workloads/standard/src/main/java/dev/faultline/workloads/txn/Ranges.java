@@ -19,10 +19,14 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.LostWrites;
 import dev.faultline.workloads.internal.Rows;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,7 +40,7 @@ public final class Ranges extends RowWorkload {
     private static final Keyword INSERT = Keyword.of("insert");
     private static final Keyword KEYS = Keyword.of("keys");
     private static final Keyword VALUES = Keyword.of("values");
-    private static final String CONSISTENCY = "consistency";
+
     private static final String TXN = "txn";
     private static final int STEPS_MAX = 4;
     private static final int TXNS_PER_BLOCK = 16;
@@ -52,12 +56,19 @@ public final class Ranges extends RowWorkload {
     @Override
     public List<Option> options() {
         String preset = Isolation.SERIALIZABLE.word();
-        return List.of(Option.oneOf(
-                CONSISTENCY,
-                "the isolation level to check",
-                Stream.concat(Stream.of(preset), RangeChecker.levels().stream())
-                        .distinct()
-                        .toArray(String[]::new)));
+        return List.of(
+                Option.oneOf(
+                        StepTransactions.CONSISTENCY,
+                        StepTransactions.LEVEL_MEANING,
+                        Stream.concat(Stream.of(preset), RangeChecker.levels().stream())
+                                .distinct()
+                                .toArray(String[]::new)),
+                LostWrites.FINAL_READS);
+    }
+
+    @Override
+    public Map<String, String> defaults(SystemUnderTest system, Options options) {
+        return StepTransactions.strongest(system, options);
     }
 
     @Override
@@ -144,6 +155,28 @@ public final class Ranges extends RowWorkload {
 
     @Override
     public Checker checker(Options options) {
-        return new RangeChecker(Isolation.named(options.get(CONSISTENCY)).orElseThrow());
+        return new LostWrites(call -> StepTraffic.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys))
+                .after(new RangeChecker(StepTransactions.level(options)), options);
+    }
+
+    /** What a transaction's queries by key returned for those of the keys that lie in their ranges. */
+    private static Map<Long, ?> rowsRead(@Nullable Object transaction, NavigableSet<Long> keys) {
+        Map<Long, @Nullable Object> rows = new HashMap<>();
+        for (Object one : transaction instanceof List<?> steps ? steps : List.of()) {
+            if (one instanceof List<?> step
+                    && KEYS.equals(step.get(0))
+                    && step.get(1) instanceof List<?> bounds
+                    && bounds.get(0) instanceof Long from
+                    && bounds.get(1) instanceof Long to
+                    && from < to) {
+                rows.putAll(Rows.values(step.get(2), keys.subSet(from, to)));
+            }
+        }
+        return rows;
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return StepTransactions.staleReadsUnchecked(options);
     }
 }

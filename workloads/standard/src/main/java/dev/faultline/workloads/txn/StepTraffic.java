@@ -12,10 +12,13 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.workloads.internal.KeyDistribution;
+import dev.faultline.workloads.internal.LostWrites;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -134,5 +137,34 @@ final class StepTraffic {
 
     static List<@Nullable Object> reading(long key) {
         return Arrays.asList(READ, key, null);
+    }
+
+    /** The steps {@code [writing key value]} of a transaction. */
+    static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation transaction, Keyword writing) {
+        List<LostWrites.Write> writes = new ArrayList<>();
+        for (Object one : transaction.argument() instanceof List<?> steps ? steps : List.of()) {
+            if (one instanceof List<?> step && writing.equals(step.get(0)) && step.get(1) instanceof Long key) {
+                writes.add(new LostWrites.Write(transaction, key, step.get(2)));
+            }
+        }
+        return writes;
+    }
+
+    /** Whether a completed transaction found a value or an element under a key that it had not written itself. */
+    static boolean seesOthers(@Nullable Object transaction) {
+        Set<Object> written = new HashSet<>();
+        for (Object one : transaction instanceof List<?> steps ? steps : List.of()) {
+            if (!(one instanceof List<?> step)) {
+                continue;
+            }
+            if (!READ.equals(step.get(0))) {
+                written.add(step.get(1));
+            } else if (!written.contains(step.get(1))
+                    && step.get(2) != null
+                    && !List.of().equals(step.get(2))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

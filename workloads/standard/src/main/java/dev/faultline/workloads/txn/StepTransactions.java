@@ -3,6 +3,7 @@ package dev.faultline.workloads.txn;
 import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Replicas;
@@ -15,10 +16,13 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.LostWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  * old ones during the run, so that no record gets too many writes. The history must satisfy the chosen isolation level.
  */
 public abstract class StepTransactions implements Workload<Transactions> {
-    private static final String CONSISTENCY = "consistency";
+    static final String CONSISTENCY = "consistency";
+    static final String LEVEL_MEANING =
+            "the isolation level to check. The default is strict-serializable on systems that guarantee it";
 
     private final Keyword writing;
 
@@ -59,7 +65,7 @@ public abstract class StepTransactions implements Workload<Transactions> {
         String preset = Isolation.SERIALIZABLE.word();
         Option consistency = Option.oneOf(
                 CONSISTENCY,
-                "the isolation level to check",
+                LEVEL_MEANING,
                 Stream.concat(Stream.of(preset), Isolation.names().stream().filter(name -> !name.equals(preset)))
                         .toArray(String[]::new));
         return Stream.concat(Replicas.options(consistency).stream(), StepTraffic.OPTIONS.stream())
@@ -99,7 +105,19 @@ public abstract class StepTransactions implements Workload<Transactions> {
 
     @Override
     public Map<String, String> defaults(SystemUnderTest system, Options options) {
-        return Replicas.defaults(system, options);
+        return strongest(system, options);
+    }
+
+    /** Real-time order is required where the system guarantees it. */
+    static Map<String, String> strongest(SystemUnderTest system, Options options) {
+        Map<String, String> defaults = new HashMap<>(Replicas.defaults(system, options));
+        if (Transactions.areSerializable(system, options)
+                && system instanceof Transactions.Offered offered
+                && offered.serializesInRealTime(options)
+                && !OldReplay.is(options)) {
+            defaults.put(CONSISTENCY, Isolation.STRICT_SERIALIZABLE.word());
+        }
+        return defaults;
     }
 
     @Override
@@ -192,7 +210,39 @@ public abstract class StepTransactions implements Workload<Transactions> {
 
     @Override
     public final Checker checker(Options options) {
-        String level = options.all().getOrDefault(CONSISTENCY, Isolation.SERIALIZABLE.word());
-        return checker(Isolation.named(level).orElseThrow());
+        LostWrites lost =
+                new LostWrites(call -> StepTraffic.writes(call, writing), (read, keys) -> rowsRead(read.result()));
+        // Transactions that only ever see their own writes satisfy the weaker levels.
+        return ExtendedChecker.needing(
+                lost.after(checker(level(options)), options),
+                call -> StepTraffic.seesOthers(call.result()),
+                "no read returned what another transaction wrote");
+    }
+
+    private static Map<Long, ?> rowsRead(@Nullable Object transaction) {
+        Map<Long, @Nullable Object> rows = new HashMap<>();
+        valuesRead(transaction).forEach((key, value) -> {
+            if (key instanceof Long row) {
+                rows.put(row, value);
+            }
+        });
+        return rows;
+    }
+
+    static Isolation level(Options options) {
+        return Isolation.named(options.all().getOrDefault(CONSISTENCY, Isolation.SERIALIZABLE.word()))
+                .orElseThrow();
+    }
+
+    @Override
+    public List<String> notChecked(Options options) {
+        return Stream.concat(staleReadsUnchecked(options).stream(), Replicas.notChecked(options).stream())
+                .toList();
+    }
+
+    static List<String> staleReadsUnchecked(Options options) {
+        return level(options).implies(Isolation.STRONG_SNAPSHOT_ISOLATION)
+                ? List.of()
+                : List.of("stale reads (--option consistency=strict-serializable)");
     }
 }

@@ -362,6 +362,11 @@ public final class Etcd
     }
 
     @Override
+    public boolean serializesInRealTime(Options options) {
+        return readGuarantee(options) == ReadGuarantee.LINEARIZABLE;
+    }
+
+    @Override
     public ReadGuarantee readGuarantee(Options options) {
         return clients.readGuarantee(options);
     }

@@ -97,6 +97,11 @@ public final class EtcdClients
     }
 
     @Override
+    public boolean serializesInRealTime(Options options) {
+        return readGuarantee(options) == ReadGuarantee.LINEARIZABLE;
+    }
+
+    @Override
     public ReadGuarantee readGuarantee(Options options) {
         return readsSerializably(options) ? ReadGuarantee.MAY_BE_STALE : ReadGuarantee.LINEARIZABLE;
     }

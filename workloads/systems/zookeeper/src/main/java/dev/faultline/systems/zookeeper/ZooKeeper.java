@@ -224,6 +224,11 @@ public final class ZooKeeper
     }
 
     @Override
+    public boolean serializesInRealTime(Options options) {
+        return readGuarantee(options) == ReadGuarantee.LINEARIZABLE;
+    }
+
+    @Override
     public ReadGuarantee readGuarantee(Options options) {
         return clients.readGuarantee(options);
     }

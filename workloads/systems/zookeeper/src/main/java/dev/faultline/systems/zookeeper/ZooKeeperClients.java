@@ -67,6 +67,11 @@ public final class ZooKeeperClients
     }
 
     @Override
+    public boolean serializesInRealTime(Options options) {
+        return readGuarantee(options) == ReadGuarantee.LINEARIZABLE;
+    }
+
+    @Override
     public ReadGuarantee readGuarantee(Options options) {
         return Reads.of(options) == Reads.QUORUM ? ReadGuarantee.LINEARIZABLE : ReadGuarantee.MAY_BE_STALE;
     }
