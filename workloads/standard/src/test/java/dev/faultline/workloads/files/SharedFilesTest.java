@@ -9,7 +9,6 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.client.DefiniteFailure;
-import dev.faultline.harness.client.Directories;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
@@ -23,8 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SharedFilesTest {
@@ -32,7 +29,7 @@ class SharedFilesTest {
 
     private final SharedFiles workload = new SharedFiles();
     private final Options options = Options.resolve(workload.options(), Map.of());
-    private final InMemory files = new InMemory();
+    private final MemoryFiles files = new MemoryFiles();
     private final List<Event> events = new ArrayList<>();
 
     /** Twice as many operations as were planned, so that directories are used again. */
@@ -111,49 +108,5 @@ class SharedFilesTest {
                         ? Event.ok(0, call.function(), end.value())
                         : Event.fail(0, call.function(), end.value()).withError(end.error()));
         return end;
-    }
-
-    private static final class InMemory implements Directories {
-        final Map<String, String> contents = new TreeMap<>();
-        String silent = "";
-
-        /** Comes to be with the next read. */
-        String late = "";
-
-        @Override
-        public boolean create(String path) {
-            return contents.putIfAbsent(path, "") == null;
-        }
-
-        @Override
-        public boolean append(String path, String text) {
-            return contents.computeIfPresent(path, (same, content) -> content + text) != null;
-        }
-
-        @Override
-        public boolean rename(String from, String to) {
-            read(from).ifPresent(content -> contents.put(to, content));
-            return contents.remove(from) != null;
-        }
-
-        @Override
-        public Optional<String> read(String path) {
-            create(late);
-            return Optional.ofNullable(contents.get(path));
-        }
-
-        @Override
-        public List<String> list(String directory) throws DefiniteFailure {
-            if (directory.equals(silent)) {
-                throw new DefiniteFailure("not now");
-            }
-            return contents.keySet().stream()
-                    .filter(path -> path.startsWith(directory + "/"))
-                    .map(path -> path.substring(directory.length() + 1))
-                    .toList();
-        }
-
-        @Override
-        public void close() {}
     }
 }

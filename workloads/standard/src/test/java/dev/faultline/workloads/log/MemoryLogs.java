@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A connection to logs in memory. Each subscriber is a group by itself. */
-class MemoryLogs implements MessageLogs {
+public class MemoryLogs implements MessageLogs {
     private final List<List<Entry>> logs;
     private final Map<Integer, Integer> next = new HashMap<>();
     private List<Integer> assigned = List.of();
 
-    MemoryLogs(List<List<Entry>> logs) {
+    public MemoryLogs(List<List<Entry>> logs) {
         this.logs = logs;
     }
 

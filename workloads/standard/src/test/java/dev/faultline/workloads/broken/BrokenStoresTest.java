@@ -1,0 +1,172 @@
+package dev.faultline.workloads.broken;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.client.ReadGuarantee;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.run.Judge;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Runner;
+import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.Seed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whole runs of the workloads that HTTP cannot declare, on virtual time, against a correct store and broken ones. */
+class BrokenStoresTest {
+    /** The matrix of the broken HTTP store covers these. */
+    private static final Set<String> OVER_HTTP =
+            Set.of("set", "set-full", "register", "counter", "bank", "queue", "unique-ids", "probe");
+
+    /**
+     * For each workload, the defects that must be INVALID with default options. Those marked with ? must be UNKNOWN, and
+     * those marked with = are harmless to what the workload checks, and must be VALID like the correct store.
+     */
+    private static final String TABLE = """
+            access        STORES_NOTHING APPLIES_TWICE= NEVER_REMOVES SPLIT_BRAIN
+            append        STORES_NOTHING APPLIES_TWICE DROPS_WRITES FORGETS_AT_THE_END STALE_READS
+            atomic-commit STORES_NOTHING APPLIES_TWICE DROPS_WRITES FORGETS_AT_THE_END
+            cache         STORES_NOTHING APPLIES_TWICE= NEVER_REMOVES FORGETS_AT_THE_END
+            election      STORES_NOTHING? APPLIES_TWICE= EXCLUDES_NOBODY NO_FENCING
+            files         STORES_NOTHING APPLIES_TWICE SPLIT_BRAIN FORGETS_AT_THE_END
+            index         STORES_NOTHING? APPLIES_TWICE= NEVER_REMOVES DROPS_WRITES FORGETS_AT_THE_END
+            lock          STORES_NOTHING APPLIES_TWICE= EXCLUDES_NOBODY? NO_FENCING
+            log           STORES_NOTHING APPLIES_TWICE DROPS_WRITES FORGETS_AT_THE_END
+            long-fork     STORES_NOTHING? APPLIES_TWICE= SPLIT_BRAIN
+            membership    STORES_NOTHING APPLIES_TWICE= DROPS_WRITES SPLIT_BRAIN
+            monotonic     STORES_NOTHING APPLIES_TWICE DROPS_WRITES SPLIT_BRAIN
+            mutex         STORES_NOTHING APPLIES_TWICE= SPLIT_BRAIN
+            ranges        STORES_NOTHING APPLIES_TWICE= DROPS_WRITES FORGETS_AT_THE_END STALE_READS
+            rw-register   STORES_NOTHING APPLIES_TWICE= DROPS_WRITES FORGETS_AT_THE_END STALE_READS
+            saga          STORES_NOTHING APPLIES_TWICE NEVER_REMOVES DROPS_WRITES
+            sessions      STORES_NOTHING APPLIES_TWICE= DROPS_WRITES FORGETS_AT_THE_END
+            tasks         STORES_NOTHING APPLIES_TWICE DROPS_WRITES FORGETS_AT_THE_END
+            views         STORES_NOTHING APPLIES_TWICE= NEVER_REMOVES SPLIT_BRAIN
+            watch         STORES_NOTHING APPLIES_TWICE DROPS_WRITES SPLIT_BRAIN
+            watch-once    STORES_NOTHING APPLIES_TWICE DROPS_WRITES SPLIT_BRAIN
+            windows       STORES_NOTHING APPLIES_TWICE DROPS_WRITES FORGETS_AT_THE_END
+            """;
+
+    @TempDir
+    Path results;
+
+    static Stream<Arguments> cells() {
+        return TABLE.lines()
+                .map(line -> List.of(line.split(" +")))
+                .flatMap(row -> Stream.concat(Stream.of("NONE="), row.stream().skip(1))
+                        .map(cell -> Arguments.of(
+                                row.get(0),
+                                Defect.valueOf(cell.replaceAll("[?=]", "")),
+                                cell.endsWith("=") ? "valid" : cell.endsWith("?") ? "unknown" : "invalid")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cells")
+    void only_a_correct_store_passes_with_default_options(String workload, Defect defect, String expected)
+            throws Exception {
+        expect(expected, workload, new MemorySystem(defect, ReadGuarantee.LINEARIZABLE), test -> {});
+    }
+
+    /** As with a client program or JDBC, where Faultline does not know whether reads are fresh. */
+    @ParameterizedTest
+    @CsvSource({
+        "append, FORGETS_AT_THE_END, unknown", "append, STALE_READS, valid",
+        "rw-register, FORGETS_AT_THE_END, unknown", "rw-register, STALE_READS, valid",
+        "ranges, FORGETS_AT_THE_END, unknown", "ranges, STALE_READS, valid",
+        "index, FORGETS_AT_THE_END, unknown", "index, STALE_READS, valid",
+        "monotonic, APPLIES_TWICE, invalid", "monotonic, STALE_READS, valid"
+    })
+    void reads_that_may_be_stale_excuse_only_the_latest_writes(String workload, Defect defect, String expected)
+            throws Exception {
+        expect(expected, workload, new MemorySystem(defect, ReadGuarantee.UNKNOWN), test -> {});
+    }
+
+    @ParameterizedTest
+    @CsvSource({"append", "rw-register", "ranges"})
+    void a_loss_is_invalid_at_any_level_if_final_reads_are_fresh(String workload) throws Exception {
+        expect(
+                "invalid",
+                workload,
+                new MemorySystem(Defect.FORGETS_AT_THE_END, ReadGuarantee.LINEARIZABLE),
+                test -> test.option("consistency", "serializable"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw-register, read-committed", "sessions, monotonic-reads"})
+    void a_store_that_keeps_nothing_does_not_pass_a_weak_level(String workload, String level) throws Exception {
+        expect(
+                "unknown",
+                workload,
+                new MemorySystem(Defect.STORES_NOTHING, ReadGuarantee.UNKNOWN),
+                test -> test.option("consistency", level).timeLimit(Duration.ofSeconds(3)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, valid", "NO_FENCING, invalid"})
+    void clients_compete_for_a_lock_on_a_single_node_too(Defect defect, String expected) throws Exception {
+        expect(
+                expected,
+                "lock",
+                new MemorySystem(defect, ReadGuarantee.LINEARIZABLE),
+                test -> test.nodes(1).rate(200));
+    }
+
+    /** The run ends while every node is a member again, so the final views are right. */
+    @ParameterizedTest
+    @CsvSource({"NONE, valid", "NEVER_REMOVES, unknown"})
+    void views_that_never_change_do_not_pass(Defect defect, String expected) throws Exception {
+        expect(
+                expected,
+                "views",
+                new MemorySystem(defect, ReadGuarantee.LINEARIZABLE),
+                test -> test.timeLimit(Duration.ofSeconds(9)));
+    }
+
+    @Test
+    void every_workload_is_tested_against_a_broken_store() {
+        assertThat(registered().map(Workload::name).filter(name -> !OVER_HTTP.contains(name)))
+                .containsExactlyInAnyOrderElementsOf(
+                        TABLE.lines().map(line -> line.split(" ", 2)[0]).toList());
+    }
+
+    private static Stream<Workload<?>> registered() {
+        return ServiceLoader.load(Workload.class).stream().map(ServiceLoader.Provider::get);
+    }
+
+    private void expect(String expected, String name, MemorySystem system, Consumer<TestBuilder> changes)
+            throws Exception {
+        Workload<?> workload = registered()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        TestBuilder builder = new TestBuilder(system, workload)
+                .provider(system.name(), kind -> false, false)
+                .nodes(3)
+                .rate(30)
+                .recoveryTime(Duration.ofSeconds(5))
+                .timeLimit(Duration.ofSeconds(20));
+        changes.accept(builder);
+        var test = builder.build(new Seed(1), "again");
+        Clock clock = Clock.system();
+        RunFolder folder = RunFolder.create(results, test.name(), clock.wall());
+        new Runner(test, system, folder, Progress.UNHEARD, clock, false).run();
+        VerdictRecord verdict = new Judge(system, test.workload(), test.options(), clock).withoutReport(folder);
+        assertThat(verdict.verdict())
+                .as("%s on %s: %s", name, system, verdict.sentence())
+                .isEqualTo(expected);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.faultline.workloads.broken;
+
+/** What is wrong with a {@link MemorySystem}. */
+enum Defect {
+    NONE,
+    /** Every request finds an empty store. */
+    STORES_NOTHING,
+    /** Every change is applied twice. Where changes are idempotent, that is no defect. */
+    APPLIES_TWICE,
+    /** Each node has a store of its own. */
+    SPLIT_BRAIN,
+    /** The store is empty once the load has ended. */
+    FORGETS_AT_THE_END,
+    /** One in 20 changes is acknowledged and not applied. In a transaction, each write is a change. */
+    DROPS_WRITES,
+    /** Transactions that only read see the data of one second ago. */
+    STALE_READS,
+    /** A lock is granted, or a candidate is elected, although another client holds that position. */
+    EXCLUDES_NOBODY,
+    /** A write with an old fencing token or epoch is accepted. */
+    NO_FENCING,
+    /** Revocations, removals of members, invalidations of caches, deletes of index entries and compensations are ignored. */
+    NEVER_REMOVES
+}

@@ -1,0 +1,134 @@
+package dev.faultline.workloads.broken;
+
+import dev.faultline.harness.client.Transactions;
+import dev.faultline.harness.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rows with an index, and lists. Transactions run one at a time, and their writes are applied at the commit. */
+final class MemoryRows implements Transactions {
+    private static final long STALE_NANOS = 1_000_000_000;
+
+    private final Defect defect;
+    private final Clock clock;
+    private final State stored = new State();
+    private final TreeMap<Long, State> past = new TreeMap<>(Map.of(Long.MIN_VALUE, new State()));
+    private long writes;
+
+    MemoryRows(Defect defect, Clock clock) {
+        this.defect = defect;
+        this.clock = clock;
+    }
+
+    private final class State {
+        final TreeMap<Long, Long> table = new TreeMap<>();
+        final Map<Long, Long> index = new TreeMap<>();
+        final Map<Long, List<Long>> lists = new HashMap<>();
+
+        State copy() {
+            State copy = new State();
+            copy.table.putAll(table);
+            copy.index.putAll(index);
+            copy.lists.putAll(lists);
+            return copy;
+        }
+    }
+
+    @Override
+    public <T> T transact(Body<T> body) throws Exception {
+        Steps steps = new Steps(stored.copy());
+        T result = body.in(steps);
+        if (defect == Defect.STALE_READS && steps.changes.isEmpty()) {
+            return body.in(new Steps(Objects.requireNonNull(past.floorEntry(clock.nanos() - STALE_NANOS))
+                    .getValue()));
+        }
+        for (Consumer<State> change : steps.changes) {
+            if (defect != Defect.DROPS_WRITES || ++writes % 20 != 0) {
+                change.accept(stored);
+            }
+        }
+        if (defect == Defect.APPLIES_TWICE && !steps.changes.isEmpty()) {
+            body.in(new Steps(stored));
+        } else if (defect == Defect.STALE_READS) {
+            past.put(clock.nanos(), stored.copy());
+        }
+        return result;
+    }
+
+    @Override
+    public void close() {}
+
+    private final class Steps implements Transaction {
+        private final State seen;
+        private final List<Consumer<State>> changes = new ArrayList<>();
+
+        Steps(State seen) {
+            this.seen = seen;
+        }
+
+        private void change(Consumer<State> change) {
+            change.accept(seen);
+            changes.add(change);
+        }
+
+        @Override
+        public Map<Long, Long> read(Collection<Long> rows) {
+            return rows.stream().filter(seen.table::containsKey).collect(Collectors.toMap(row -> row, seen.table::get));
+        }
+
+        @Override
+        public void write(long row, long value) {
+            change(state -> {
+                state.table.put(row, value);
+                state.index.put(row, value);
+            });
+        }
+
+        @Override
+        public void delete(long row) {
+            change(state -> {
+                state.table.remove(row);
+                if (defect != Defect.NEVER_REMOVES) {
+                    state.index.remove(row);
+                }
+            });
+        }
+
+        @Override
+        public List<Long> list(long list) {
+            return seen.lists.getOrDefault(list, List.of());
+        }
+
+        @Override
+        public void append(long list, long element) {
+            change(state -> state.lists.merge(
+                    list,
+                    List.of(element),
+                    (old, added) -> Stream.concat(old.stream(), added.stream()).toList()));
+        }
+
+        @Override
+        public List<Row> rowsByKey(long from, long to) {
+            return rows(seen.table.subMap(from, to)).toList();
+        }
+
+        @Override
+        public List<Row> rowsByValue(long from, long to) {
+            return rows(seen.index)
+                    .filter(row -> from <= row.value() && row.value() < to)
+                    .toList();
+        }
+
+        private static Stream<Row> rows(Map<Long, Long> values) {
+            return values.entrySet().stream().map(row -> new Row(row.getKey(), row.getValue()));
+        }
+    }
+}
