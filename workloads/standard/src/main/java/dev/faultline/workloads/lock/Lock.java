@@ -5,7 +5,6 @@ import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.once;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.lock.MutualExclusion;
 import dev.faultline.checkers.verdict.Checker;
@@ -21,11 +20,15 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locks with leases, each protecting a resource that its holders write to. As many clients share a lock as there are
@@ -134,24 +137,38 @@ public final class Lock implements Workload<LockClient> {
 
     @Override
     public Checker checker(Options options) {
-        Checker exclusion = new MutualExclusion(lease(options).toMillis());
-        return new ExtendedChecker(exclusion, (history, found) -> found, history -> lack(history, exclusion));
+        Duration lease = lease(options);
+        return new ExtendedChecker(
+                new MutualExclusion(lease.toMillis()), (history, found) -> found, history -> lack(history, lease));
     }
 
     /**
-     * Fencing keeps the writes in order even if the system grants every request. Holds also overlap when holders stall, but
-     * then the other clients are refused many times during each hold.
+     * Fencing keeps the writes in order even if the system grants every request. Faults may end a few leases early, but
+     * not most of them.
      */
-    private static Optional<String> lack(History history, Checker exclusion) {
-        long granted = history.ok("acquire").size();
-        long refused = history.operations().stream()
-                .filter(call -> call.function().equals("acquire") && call.outcome() == Outcome.FAIL)
-                .count();
-        return refused < granted
-                        && exclusion.find(history).details().get("overlapping holds") instanceof Integer overlaps
-                        && 2L * overlaps > granted
-                ? Optional.of("the locks may exclude nobody: " + granted + " acquires succeeded, only " + refused
-                        + " failed, and " + overlaps + " pairs of holds overlapped")
+    private static Optional<String> lack(History history, Duration lease) {
+        Map<@Nullable Object, Integer> releases = new HashMap<>();
+        history.operations().stream()
+                .filter(call -> call.function().equals("release"))
+                .forEach(release -> releases.putIfAbsent(release.argument(), release.invokedRank()));
+        var grants = new ArrayList<>(history.ok("acquire"));
+        grants.sort(Comparator.comparingInt(grant -> grant.completedRank()));
+        Map<@Nullable Object, Integer> latest = new HashMap<>();
+        int early = 0;
+        for (int i = 0; i < grants.size(); i++) {
+            var grant = grants.get(i);
+            Integer previous = latest.put(grant.pair().first(), i);
+            var held = previous == null ? null : grants.get(previous);
+            if (held != null
+                    && grant.completedAt() - held.invokedAt() < lease.toNanos()
+                    && releases.getOrDefault(held.result(), Integer.MAX_VALUE) > grant.completedRank()) {
+                early++;
+            }
+        }
+        return 2 * early > grants.size()
+                ? Optional.of(
+                        "the locks may exclude nobody: " + early + " of " + grants.size()
+                                + " acquires succeeded before the previous holder had released the lock or its lease had expired")
                 : Optional.empty();
     }
 

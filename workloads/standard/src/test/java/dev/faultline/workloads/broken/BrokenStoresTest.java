@@ -116,7 +116,7 @@ class BrokenStoresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, valid", "NO_FENCING, invalid"})
+    @CsvSource({"NONE, valid", "NO_FENCING, invalid", "EXCLUDES_NOBODY, unknown"})
     void clients_compete_for_a_lock_on_a_single_node_too(Defect defect, String expected) throws Exception {
         expect(
                 expected,
