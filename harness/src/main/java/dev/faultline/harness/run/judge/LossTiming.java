@@ -124,15 +124,10 @@ final class LossTiming {
     }
 
     private String clause(Map<Window, List<Long>> byFault, int related) {
-        String subject = lost.size() == 1
-                ? "the lost operation was"
-                : String.format(
-                        Locale.ROOT,
-                        related < lost.size()
-                                ? "%,d of the %,d lost operations were"
-                                : related == 2 ? "both lost operations were" : "all %,d lost operations were",
-                        related,
-                        lost.size());
+        String count = related < lost.size()
+                ? String.format(Locale.ROOT, "%,d of the %,d", related, lost.size())
+                : related == 2 ? "both" : String.format(Locale.ROOT, "all %,d", related);
+        String subject = lost.size() == 1 ? "the lost operation was" : count + " lost operations were";
         List<String> parts = byFault.entrySet().stream()
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
                 .limit(FAULTS_NAMED_MAX)
