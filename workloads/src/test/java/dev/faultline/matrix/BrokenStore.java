@@ -24,6 +24,7 @@ final class BrokenStore {
 
     static final Effect UNAVAILABLE = Effect.of(503);
 
+    private static final Effect ERROR = Effect.of(500);
     private static final int FEW = 3;
     private static final int SOME = 10;
     private static final Duration RACE_WINDOW = Duration.ofSeconds(1);
@@ -140,8 +141,11 @@ final class BrokenStore {
         if (!request.is("write") && defect == Defect.TWO_STEPS && !racing) {
             awaitRival(log, changes);
         }
-        if (request.writes() && sometimes(Defect.ERROR_200, request)) {
+        if (request.writes() && (sometimes(Defect.ERROR_200, request) || sometimes(Defect.GARBLES_ID, request))) {
             return new Effect(200, "{\"error\": \"the database is down\"}", Map.of());
+        }
+        if (request.writes() && always(Defect.NO_COMMIT_AMID_ERRORS)) {
+            return ++chances % SOME == 0 ? effect : ERROR;
         }
         if (request.writes()
                 && (always(Defect.NO_COMMIT)
@@ -164,6 +168,9 @@ final class BrokenStore {
         List<Long> overwritten = log.get(log.size() - 2).get(key(request));
         if (overwritten != null && sometimes(Defect.REPLAYS_WRITE, request)) {
             commit(log, Map.of(key(request), overwritten));
+        }
+        if (defect == Defect.ERRORS_ONLY && ++chances % SOME == 0 && always(defect)) {
+            return ERROR;
         }
         return sometimes(Defect.APPLIES_FAILED, request) ? UNAVAILABLE : effect;
     }
@@ -211,13 +218,13 @@ final class BrokenStore {
     }
 
     /**
-     * Strikes only once, at the third chance, because once must be enough. A register may be overwritten before anyone
-     * reads it, so there it strikes at every third chance.
+     * Strikes only once, at the third chance, because once must be enough. It strikes at every third chance where one
+     * strike may go unseen: a register may be overwritten, and a read may overlap the writes that it misses.
      */
     private boolean sometimes(Defect wanted, Request request) {
         return defect == wanted
                 && ++chances % FEW == 0
-                && (chances == FEW || request.section().equals("register"))
+                && (chances == FEW || request.section().equals("register") || wanted == Defect.READS_NOTHING)
                 && always(wanted);
     }
 

@@ -3,7 +3,9 @@ package dev.faultline.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.harness.store.VerdictRecord.Reason;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -48,6 +50,12 @@ class BrokenStoreIT {
         assertThat(result.exitCode())
                 .as("the exit code of %s (%s)", cell, result.verdict().sentence())
                 .isEqualTo(cell.expected());
+        if (cell.expected() == ExitCode.UNKNOWN) {
+            assertThat(result.verdict().causes())
+                    .as("the causes of %s", cell)
+                    .extracting(Reason::code)
+                    .contains(cell.defect().cause());
+        }
         if (cell.defect() != Defect.NONE) {
             assertThat(result.strikes())
                     .as("how often the defect struck in %s", cell)

@@ -14,6 +14,8 @@ enum Defect {
     RESTART_ONLY("", "", Cell.ALL),
     /** The correct store, which loses replies and recognizes the requests that are sent again. */
     LOST_REPLIES_ONLY("", "", Cell.WRITING),
+    /** The correct store, which leaves the outcome of some writes unknown. */
+    ERRORS_ONLY("", "", Cell.WRITING),
 
     /** One acknowledged write is not applied. */
     DROPS_WRITE("set set-full register counter queue", "bank"),
@@ -21,6 +23,8 @@ enum Defect {
     NO_COMMIT("set set-full register counter queue unique-ids", "bank"),
     /** No acknowledged write is applied after a restart. */
     NO_COMMIT_LATER("set set-full register counter queue unique-ids", "bank"),
+    /** No write is applied, and so many have an unknown outcome that they could explain any balances. */
+    NO_COMMIT_AMID_ERRORS("", "bank"),
     /** A restart loses all writes but the first few. */
     ACK_EARLY("set set-full register counter queue unique-ids", "bank"),
     /** One write is applied twice. */
@@ -32,7 +36,7 @@ enum Defect {
     /** A write is applied, but answered with a status that promises that it had no effect. */
     APPLIES_FAILED("set set-full register counter queue", "bank"),
     /** A request fails, and the error is sent with status 200. */
-    ERROR_200("set set-full register counter queue", "bank unique-ids"),
+    ERROR_200("set set-full register counter queue", "bank"),
     /** A write stores another number than it was given. */
     CORRUPTS_VALUE("set set-full register counter queue bank", ""),
     /** A write reads, waits until another request has changed the same data, and then overwrites that change. */
@@ -92,10 +96,12 @@ enum Defect {
     DELIVERS_TWICE("queue", ""),
     /** A dequeue removes its element, and then fails. */
     LOSES_DELIVERY("queue", ""),
-    /** A dequeue reports that a queue with elements is empty. */
+    /** A queue with one element is reported as empty. */
     FALSELY_EMPTY("queue", ""),
     /** An ID is issued a second time. */
     REPEATS_ID("unique-ids", ""),
+    /** A reply with status 200 has no ID. */
+    GARBLES_ID("", "unique-ids"),
 
     /** After a restart, writes and probes never get a reply. */
     STALL("", Cell.ALL),
@@ -131,6 +137,17 @@ enum Defect {
             case RESTART_ONLY, NO_COMMIT_LATER, ACK_EARLY, REJECTS_ALL_LATER -> true;
             case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS, RELAPSES -> true;
             default -> false;
+        };
+    }
+
+    /** The code that must be among the causes of an UNKNOWN. */
+    String cause() {
+        return switch (this) {
+            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS, RELAPSES, FILLS_UP -> "outage-after-faults";
+            case READ_ONLY, REJECTS_ALL -> "never-succeeded";
+            case REJECTS_ALL_LATER, NO_COMMIT_AMID_ERRORS -> "nothing-tested";
+            case GARBLES_READ, GARBLES_ID -> "unread-replies";
+            default -> "may-be-stale";
         };
     }
 

@@ -132,7 +132,7 @@ record Operations(Map<String, List<Long>> data, String key, Predicate<Defect> al
 
     private Effect dequeue(List<Long> queue) {
         int size = queue.size();
-        if (size == 0 || (size > 2 && sometimes.test(Defect.FALSELY_EMPTY))) {
+        if (size == 0 || (size == 1 && always.test(Defect.FALSELY_EMPTY))) {
             return Effect.of(404);
         }
         if (size > 1 && always.test(Defect.REORDERS_QUEUE)) {
