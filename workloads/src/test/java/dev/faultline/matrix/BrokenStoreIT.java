@@ -14,13 +14,14 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** With default options, no workload passes a store that breaks its guarantee, and each passes the correct store. */
 @Isolated
 class BrokenStoreIT {
+    /** JUnit would delete a temporary directory even after a cell has failed. */
+    private static final Path RESULTS = Path.of("target", "broken-store");
+
     /** A run mostly waits. */
     private final ExecutorService runs = Executors.newFixedThreadPool(12);
 
@@ -30,7 +31,7 @@ class BrokenStoreIT {
     }
 
     @TestFactory
-    List<DynamicTest> each_cell_has_its_verdict(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path results) {
+    List<DynamicTest> each_cell_has_its_verdict() {
         Logging.quiet();
         String named = System.getProperty("faultline.cells", "");
         boolean allShapes = !named.isEmpty() || "all".equals(System.getProperty("faultline.shapes"));
@@ -40,7 +41,7 @@ class BrokenStoreIT {
                 .filter(cell -> allShapes || cell.shape() != Shape.ONE_NODE)
                 .filter(cell -> cell.toString().contains(named))
                 .map(cell -> {
-                    Future<Cell.Result> result = runs.submit(() -> cell.run(results));
+                    Future<Cell.Result> result = runs.submit(() -> cell.run(RESULTS));
                     return dynamicTest(cell.toString(), () -> check(cell, result.get()));
                 })
                 .toList();
