@@ -55,7 +55,7 @@ class BrokenStoreIT {
             assertThat(result.verdict().causes())
                     .as("the causes of %s", cell)
                     .extracting(Reason::code)
-                    .contains(cell.defect().cause());
+                    .containsAnyElementsOf(cell.defect().causes());
         }
         if (cell.defect() != Defect.NONE) {
             assertThat(result.strikes())

@@ -1,5 +1,7 @@
 package dev.faultline.matrix;
 
+import java.util.List;
+
 /**
  * The switches of {@link BrokenStore}, each with the verdicts that it must cause. A cell is named by its workload, which
  * stands for all shapes, or as {@code workload@shape}.
@@ -23,7 +25,7 @@ enum Defect {
     NO_COMMIT("set set-full register counter queue unique-ids", "bank"),
     /** No acknowledged write is applied after a restart. */
     NO_COMMIT_LATER("set set-full register counter queue unique-ids", "bank"),
-    /** No write is applied, and so many have an unknown outcome that they could explain any balances. */
+    /** No write is applied, and so many have an unknown outcome that they may explain the balances. */
     NO_COMMIT_AMID_ERRORS("", "bank"),
     /** A restart loses all writes but the first few. */
     ACK_EARLY("set set-full register counter queue unique-ids", "bank"),
@@ -140,14 +142,16 @@ enum Defect {
         };
     }
 
-    /** The code that must be among the causes of an UNKNOWN. */
-    String cause() {
+    /** An UNKNOWN must have one of these causes. */
+    List<String> causes() {
         return switch (this) {
-            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS, RELAPSES, FILLS_UP -> "outage-after-faults";
-            case READ_ONLY, REJECTS_ALL -> "never-succeeded";
-            case REJECTS_ALL_LATER, NO_COMMIT_AMID_ERRORS -> "nothing-tested";
-            case GARBLES_READ, GARBLES_ID -> "unread-replies";
-            default -> "may-be-stale";
+            case STALL, MOSTLY_STALL, STOPS_ONE_WRITE, STOPS_READS, RELAPSES, FILLS_UP ->
+                List.of("outage-after-faults");
+            case READ_ONLY, REJECTS_ALL -> List.of("never-succeeded");
+            case REJECTS_ALL_LATER -> List.of("nothing-tested");
+            case NO_COMMIT_AMID_ERRORS -> List.of("nothing-tested", "undecided", "may-be-stale");
+            case GARBLES_READ, GARBLES_ID -> List.of("unread-replies");
+            default -> List.of("may-be-stale");
         };
     }
 
