@@ -185,6 +185,17 @@ class ClosingLoadTest {
     }
 
     @Test
+    void a_run_of_an_earlier_release_is_unknown_only_if_its_own_load_shows_the_outage() throws Exception {
+        UnaryOperator<TestBuilder> early = healedAt(6);
+        Writes failEarly = new Writes(write -> after(4, write) && !isOneIn(20, write));
+        assertOutage(run(failEarly, test -> early.apply(test).option("as-release", "0.3"), 1));
+
+        UnaryOperator<TestBuilder> late = healedAt(19);
+        Writes failLate = new Writes(write -> after(18, write));
+        assertValid(run(failLate, test -> late.apply(test).option("as-release", "0.3"), 1));
+    }
+
+    @Test
     void standbys_that_always_refuse_pass_within_two_seconds() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             assertValid(run(new Writes(write -> write.thread() % 3 != 0), healedAt(21), seed));

@@ -13,6 +13,15 @@ final class ReproduceBlock {
         this.run = run;
     }
 
+    /** The load of a schedule is not extended, so its time limit must cover the faults for which this load was. */
+    private String withTimeForEveryFault(String command) {
+        double limit = run.test().timeLimitSeconds();
+        if (run.faults().faults().stream().allMatch(fault -> fault.injectStart() < limit * 1e9)) {
+            return command;
+        }
+        return command.replaceFirst(" --time-limit[ =]\\S+", "") + " --time-limit " + (long) Math.ceil(2 * limit);
+    }
+
     void draw(Html html) {
         boolean simulated = run.test().provider().equals("sim");
         html.open("section", "id", "reproduce").leaf("h2", "Reproduce this run");
@@ -27,7 +36,7 @@ final class ReproduceBlock {
         String inner = variables.inner(run.test().command());
         if (!simulated) {
             // A seed decides what is drawn, but not who leads: faults that aim at the leader may hit another node.
-            Command.withSchedule(inner, run.path() + "/schedule.json")
+            Command.withSchedule(withTimeForEveryFault(inner), run.path() + "/schedule.json")
                     .ifPresent(c -> command(html, "Inject the same faults into the same nodes", variables.around(c)));
         }
         if (run.invalid()) {

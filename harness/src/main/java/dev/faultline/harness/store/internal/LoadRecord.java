@@ -49,7 +49,13 @@ public record LoadRecord(
             State state,
             Attempts before,
             Attempts lately,
-            @Nullable String lastError) {}
+            @Nullable String lastError) {
+        public Kind {
+            if (name == null || state == null || before == null || lately == null) {
+                throw new IllegalArgumentException("a kind needs name, state, before and lately");
+            }
+        }
+    }
 
     /** How many operations were sent, and how many of them were served. */
     public record Attempts(long served, long sent) {
