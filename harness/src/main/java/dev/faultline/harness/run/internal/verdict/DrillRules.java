@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
@@ -31,16 +32,22 @@ final class DrillRules {
                 run.measured().backup().map(BackupVerdict::figures).orElse(null);
         boolean bounded = run.test().objectives().stream()
                 .anyMatch(objective -> Objective.parse(objective).figure().equals(Optional.of(Figure.BACKUP_LAG)));
-        if (backup == null
-                || backup.loss() == null
-                || bounded
-                || 2 * backup.loss().lag() <= backup.began()) {
+        if (backup == null || backup.loss() == null || bounded) {
+            return List.of();
+        }
+        long firstWrite = run.history().operations().stream()
+                .filter(call -> call.isOk() && !run.workload().reads().contains(call.function()))
+                .mapToLong(Operation::completedAt)
+                .min()
+                .orElse(0);
+        long load = Math.max(0, backup.began() - firstWrite);
+        if (2 * backup.loss().lag() <= load) {
             return List.of();
         }
         return List.of(new Result.Doubt(
                 Cause.BACKUP_LAGS,
                 "the backup lacks the last " + Excuses.seconds(backup.loss().lag()) + " of the "
-                        + Excuses.seconds(backup.began())
+                        + Excuses.seconds(load)
                         + " of load before it, and no backup-lag objective allows that"));
     }
 

@@ -289,7 +289,21 @@ class DisclosureTest {
         assertThat(codes(verdict).contains("backup-lags")).isEqualTo(expected.equals("unknown"));
     }
 
-    /** The outage lasts 1.1 s, and the usual latency is 10 ms. */
+    @Test
+    void the_lag_of_a_backup_is_compared_with_the_time_in_which_writes_succeeded() throws IOException {
+        load(0, 6000);
+        new BackupRecord(
+                        new BackupRecord.Taken("n1", false, nanos(8000), nanos(8500)),
+                        ALL,
+                        List.of(new BackupRecord.State(ALL, "[60]")),
+                        nanos(100),
+                        null,
+                        null)
+                .write(folder);
+        assertThat(codes(judge(List.of()))).containsExactly("backup-lags");
+    }
+
+    /** The outage lasts 1 s, and the usual latency is 10 ms. */
     @ParameterizedTest
     @CsvSource({
         "0, 0, outage<500ms, invalid",
