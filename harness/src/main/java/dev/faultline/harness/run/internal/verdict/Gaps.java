@@ -2,12 +2,15 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Group;
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.Refusals;
 import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,18 +25,36 @@ final class Gaps {
     /** The kinds of fault that give a pod a successor, which has lost whatever was not on a persistent volume. */
     private static final Pattern REPLACES_PODS = Pattern.compile("pod-(delete|evict)|rollout-.+|node-.+");
 
+    private static final Set<Figure> OF_AVAILABILITY = EnumSet.of(
+            Figure.AVAILABILITY,
+            Figure.MAJORITY_AVAILABILITY,
+            Figure.SUCCESS_RATE,
+            Figure.OUTAGE,
+            Figure.RECOVERY,
+            Figure.RTO,
+            Figure.AFTER_HEAL,
+            Figure.FIRST_SUCCESS);
+
     private Gaps() {}
 
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
     static List<Result> availability(StoredRun run) {
-        if (!run.test().objectives().isEmpty()) {
+        if (run.test().objectives().stream().anyMatch(Gaps::boundsOutages)) {
             return List.of();
         }
         OptionalLong longest =
                 Excuses.outages(run).mapToLong(FaultFigures::outage).max();
-        return gap("availability (no --objective"
+        return gap("availability (no --objective for it"
                 + (longest.isPresent() ? "; the longest outage was " + Excuses.seconds(longest.getAsLong()) : "")
                 + ")");
+    }
+
+    /** Whether an outage can break this objective. */
+    static boolean boundsOutages(String objective) {
+        return Objective.parse(objective)
+                .figure()
+                .filter(OF_AVAILABILITY::contains)
+                .isPresent();
     }
 
     /** Final reads go to the entry, so they cannot show a replica that has fallen behind. */

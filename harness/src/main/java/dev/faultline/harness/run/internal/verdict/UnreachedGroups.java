@@ -4,8 +4,6 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Group;
-import dev.faultline.harness.objective.Figure;
-import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
@@ -14,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +26,6 @@ import java.util.stream.Collectors;
  */
 final class UnreachedGroups {
     private static final int SUCCESSES_MIN = 3;
-
-    /** The objectives that a probe meets too easily if it does not reach a group. */
-    private static final Set<Figure> OF_AVAILABILITY = EnumSet.of(
-            Figure.AVAILABILITY,
-            Figure.MAJORITY_AVAILABILITY,
-            Figure.SUCCESS_RATE,
-            Figure.OUTAGE,
-            Figure.RECOVERY,
-            Figure.RTO,
-            Figure.AFTER_HEAL,
-            Figure.FIRST_SUCCESS);
 
     private UnreachedGroups() {}
 
@@ -63,7 +49,7 @@ final class UnreachedGroups {
         String why = " cannot be evaluated: the probe may not reach "
                 + unreached.get().group().name();
         return new Objectives(objectives.outcomes().stream()
-                .map(outcome -> outcome.verdict().equals("valid") && isOfAvailability(outcome)
+                .map(outcome -> outcome.verdict().equals("valid") && Gaps.boundsOutages(outcome.objective())
                         ? new Outcome(
                                 outcome.objective(),
                                 "unknown",
@@ -71,13 +57,6 @@ final class UnreachedGroups {
                                 "objective " + outcome.objective() + why)
                         : outcome)
                 .toList());
-    }
-
-    private static boolean isOfAvailability(Outcome outcome) {
-        return Objective.parse(outcome.objective())
-                .figure()
-                .filter(OF_AVAILABILITY::contains)
-                .isPresent();
     }
 
     private static boolean isProbe(StoredRun run) {

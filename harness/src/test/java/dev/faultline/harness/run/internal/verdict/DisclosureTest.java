@@ -160,10 +160,11 @@ class DisclosureTest {
     @Test
     void the_line_of_the_verdict_says_for_how_long_quorum_allowed_an_outage() throws IOException {
         load(3000, 6000);
-        VerdictRecord verdict = judge(List.of(), kill(List.of("n3"), NOBODY));
+        VerdictRecord verdict = judge(List.of("p99<1s"), kill(List.of("n3"), NOBODY));
         assertThat(verdict.verdict()).isEqualTo("valid");
         assertThat(verdict.sentence()).endsWith("; quorum allowed an outage of 3.0 s during F1 (kill n3)");
-        assertThat(verdict.notChecked()).containsExactly("availability (no --objective; the longest outage was 3.0 s)");
+        assertThat(verdict.notChecked())
+                .containsExactly("availability (no --objective for it; the longest outage was 3.0 s)");
         assertThat(folder.report()).content().contains("quorum allowed an outage", "Not checked: ");
         assertThat(Json.read(folder.verdict(), VerdictRecord.class).notChecked())
                 .isEqualTo(verdict.notChecked());
@@ -248,10 +249,10 @@ class DisclosureTest {
         load(0, 0);
         Group primary = new Group("db", List.of("n2"), 1, NOBODY, false, true);
         groups = List.of(ENTRY, primary, new Group("standby", List.of("n3"), 1, NOBODY, false, true));
-        assertThat(judge(List.of("p99<1s")).notChecked())
+        assertThat(judge(List.of("availability>=99%")).notChecked())
                 .containsExactly("the replicas in standby (they are behind the entry)");
         groups = List.of(ENTRY, primary);
-        assertThat(judge(List.of("p99<1s")).notChecked()).isEmpty();
+        assertThat(judge(List.of("availability>=99%")).notChecked()).isEmpty();
     }
 
     @Test
@@ -266,7 +267,7 @@ class DisclosureTest {
             List<AlertPoll.Active> down = List.of(new AlertPoll.Active("Down", Map.of(), true));
             polls.append(List.of(new AlertPoll(nanos(4000), nanos(4000), null, down, List.of(), List.of())));
         }
-        assertThat(judge(List.of("p99<1s"), kill(List.of("n3"), ALL)).notChecked())
+        assertThat(judge(List.of("availability>=99%"), kill(List.of("n3"), ALL)).notChecked())
                 .containsExactly("the alert rule Errors (matched no series)", "the alert rule Degraded (never fired)");
     }
 
