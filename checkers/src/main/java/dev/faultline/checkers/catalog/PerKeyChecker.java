@@ -54,7 +54,7 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements Checker {
                     ? all.byValueTuple()
                     : all.byExtra(keyBy.name().substring(1));
         } catch (MalformedOperation e) {
-            return Verdict.unknown(String.valueOf(e.getMessage()));
+            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
         Map<@Nullable Object, List<Operation>> failed = failedReads(history);
         Verdict worst = Verdict.valid();
@@ -74,7 +74,7 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements Checker {
                 return Verdict.invalid(new OfKey(key, invalid.witness()));
             }
             if (verdict instanceof Unknown unknown && worst instanceof Valid) {
-                worst = Verdict.unknown("key " + key + ": " + unknown.cause());
+                worst = unknown.kind().because("key " + key + ": " + unknown.cause());
             }
         }
         return worst;

@@ -51,7 +51,7 @@ public final class CausalReverseChecker implements Checker {
                     operations,
                     isOfKeys(operations) ? Reverses.ofKeys(SingleWrites.of(history)) : Reverses.ofElements(operations));
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
@@ -81,11 +81,11 @@ public final class CausalReverseChecker implements Checker {
         } else if (doubt != null) {
             verdict = Verdict.unknown(doubt);
         } else if (reverses.reads() == 0) {
-            verdict = Verdict.unknown("no read was answered");
+            verdict = Unknown.Kind.NOTHING_TESTED.because("no read was answered");
         } else {
             verdict = reverses.areOrdered()
                     ? Verdict.valid()
-                    : Verdict.unknown("no write was acknowledged before another one began");
+                    : Unknown.Kind.NOTHING_TESTED.because("no write was acknowledged before another one began");
         }
         return new Finding(name(), verdict, details);
     }

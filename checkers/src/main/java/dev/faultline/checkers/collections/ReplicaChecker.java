@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class ReplicaChecker implements Checker {
             }
         }
         if (byKey.isEmpty()) {
-            return Verdict.unknown("no final read succeeded");
+            return Unknown.Kind.NO_FINAL_READ.because("no final read succeeded");
         }
         List<Difference> differences = new ArrayList<>();
         byKey.forEach((key, answers) -> {

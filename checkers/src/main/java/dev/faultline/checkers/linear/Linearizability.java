@@ -157,7 +157,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
             details.put("operations", operations.size());
             return new Finding(name(), judge(byKey, details), details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 

@@ -121,7 +121,7 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Che
             }
             return new Finding(name(), verdicts.isEmpty() ? Verdict.valid() : Verdict.compose(verdicts), details);
         } catch (MalformedOperation e) {
-            return new Finding(name(), new Unknown(String.valueOf(e.getMessage())), Map.of());
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 

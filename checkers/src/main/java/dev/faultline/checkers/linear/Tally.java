@@ -60,7 +60,8 @@ final class Tally<S extends Model<S>> {
         if (decision.result() instanceof Search.Found found) {
             merge.add(found, operations);
         } else if (decision.result() instanceof Search.Exhausted exhausted) {
-            undecided.add(new Unknown((key == null ? "" : "key " + key + ": ") + exhausted.cause()));
+            undecided.add(
+                    new Unknown((key == null ? "" : "key " + key + ": ") + exhausted.cause(), Unknown.Kind.LIMIT));
             causes.add(exhausted.kind().word());
             word = "unknown";
         } else if (decision.result() instanceof Search.Impossible found) {

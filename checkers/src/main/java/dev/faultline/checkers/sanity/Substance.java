@@ -36,7 +36,8 @@ public final class Substance {
             return finding;
         }
         return lacking(checker, history)
-                .map(cause -> new Finding(finding.checker(), new Unknown(cause), finding.details()))
+                .map(cause ->
+                        new Finding(finding.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), finding.details()))
                 .orElse(finding);
     }
 

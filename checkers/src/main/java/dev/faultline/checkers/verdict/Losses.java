@@ -25,7 +25,7 @@ public record Losses(List<Operation> told, List<Operation> lost) {
     /** Invalid if a mutation was lost, and unknown if the history shows the fate of none. */
     public Verdict verdict() {
         if (told.isEmpty()) {
-            return Verdict.unknown("nothing that was acknowledged was looked for later");
+            return Unknown.Kind.NO_FINAL_READ.because("nothing that was acknowledged was looked for later");
         }
         if (lost.isEmpty()) {
             return Verdict.valid();

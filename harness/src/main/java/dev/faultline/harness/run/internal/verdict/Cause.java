@@ -32,9 +32,8 @@ enum Cause {
     NEVER_SENT("Use a longer --time-limit or a higher --rate, so that clients send every kind of operation."),
     NEVER_SUCCEEDED("Every kind of operation must succeed at least once. Read its errors in the report. If clients gave"
             + " up too early, use a longer --op-timeout. If the system has no compare-and-set, pass --option cas=no."),
-    FAULT_WITHOUT_LOAD(
-            "Clients must send requests during every fault. Raise --rate or --time-limit, or inject the fault"
-                    + " earlier."),
+    FAULT_WITHOUT_LOAD("Clients must send requests during every fault. Raise --rate or --time-limit. If a fault came"
+            + " later than planned, leave more time between the faults in the schedule."),
     FAULT_MISSING("Use a longer --time-limit or a shorter --fault-interval, or request fewer faults."),
     FAULT_NOT_PROVED("See the report's fault table for why the fault did not take effect, or remove it from --faults. A"
             + " very short fault may need a longer --fault-hold. The doctor command lists the faults that this machine"
