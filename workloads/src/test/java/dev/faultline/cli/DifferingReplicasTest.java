@@ -117,7 +117,8 @@ class DifferingReplicasTest {
     /** A serializable read may be stale, so only the comparison finds that one node has lost lists of long ago. */
     @Test
     void a_list_that_one_node_lacks_is_not_valid_where_reads_are_linearizable() throws IOException {
-        assertThat(verdictLine(run("--system single-leader --workload append"))).startsWith("VALID");
+        assertThat(verdictLine(run("--system single-leader --workload append --option consistency=serializable")))
+                .startsWith("VALID");
         Path history = results.resolve("latest/history.edn");
         List<String> lines = new ArrayList<>(Files.readAllLines(history));
         int last = IntStream.range(0, lines.size())

@@ -36,6 +36,7 @@ class ViewsUnderFaultsTest {
     void a_replay_of_the_last_release_still_draws_all_its_changes() throws IOException {
         String words = ("./faultline " + RUN).replace(" ", "\", \"");
         Path file = Files.writeString(results.resolve("replay.json"), STORED.formatted(words));
-        assertThat(ReplayRecord.read(file).words()).endsWith("--option", "first-changes=drawn");
+        assertThat(ReplayRecord.read(file).words())
+                .endsWith("--option", "first-changes=drawn", "--option", "as-release=0.3");
     }
 }
