@@ -253,7 +253,7 @@ final class MemorySystem
             }
             return Reply.of(method.invoke(session, arguments));
         } catch (InvocationTargetException | IllegalAccessException e) {
-            throw new AssertionError("stores in memory do not fail", e);
+            throw new LinkageError("stores in memory do not fail", e);
         }
     }
 
