@@ -149,7 +149,7 @@ enum Defect {
                 List.of("outage-after-faults");
             case READ_ONLY, REJECTS_ALL -> List.of("never-succeeded");
             case REJECTS_ALL_LATER -> List.of("nothing-tested");
-            case NO_COMMIT_AMID_ERRORS -> List.of("nothing-tested", "undecided", "may-be-stale");
+            case NO_COMMIT_AMID_ERRORS -> List.of("nothing-tested", "may-be-stale");
             case GARBLES_READ, GARBLES_ID -> List.of("unread-replies");
             default -> List.of("may-be-stale");
         };
