@@ -36,7 +36,7 @@ final class Phases {
                 test,
                 test::clientShape,
                 last -> of(
-                        test.plan().wantsAll() ? operations : faults.limit(operations, limit, now -> false),
+                        test.plan().wantsAll() ? operations : faults.limit(operations, limit),
                         test.plan(),
                         faults::operations,
                         limit,

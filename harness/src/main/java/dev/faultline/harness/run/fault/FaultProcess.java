@@ -104,6 +104,13 @@ public final class FaultProcess {
     /**
      * The load up to its time limit. On real time it continues until an active gradual fault is healed: a rolling restart takes as long
      * as the system needs, and objectives would be met if its last steps met no load.
+     */
+    public Generator limit(Generator load, Duration timeLimit) {
+        return limit(load, timeLimit, now -> false);
+    }
+
+    /**
+     * The same, with a further reason to go on.
      *
      * @param needed whether the load must go on for another reason, at a moment after the time limit
      */
