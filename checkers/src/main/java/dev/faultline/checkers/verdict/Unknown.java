@@ -1,5 +1,7 @@
 package dev.faultline.checkers.verdict;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The checker could not decide whether the history is valid.
  *
@@ -16,6 +18,17 @@ public record Unknown(String cause, Kind kind) implements Verdict {
     /** With a reason of no particular kind. */
     public Unknown(String cause) {
         this(cause, Kind.OTHER);
+    }
+
+    /** The kind only classifies the cause, so {@code Verdict.unknown(cause)} equals any verdict with that cause. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Unknown unknown && unknown.cause.equals(cause);
+    }
+
+    @Override
+    public int hashCode() {
+        return cause.hashCode();
     }
 
     /** Why a checker cannot decide. */

@@ -73,6 +73,7 @@ class CounterBoundsCheckerTest {
         assertThat(CHECKER.startingAt(10).check(history).word()).isEqualTo("valid");
         assertThat(CHECKER.startingAt(-10).check(history).word()).isEqualTo("invalid");
         assertThat(CHECKER.startingAt(Long.MIN_VALUE).check(history))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("the sum of the additions does not fit in 64 bits"));
     }
 

@@ -50,6 +50,7 @@ class LongForkCheckerTest {
                 .extracting(Cited::role)
                 .containsExactly("saw x and not y", "saw y and not x", "wrote x", "wrote y");
         assertThat(CHECKER.check(Calls.history("0 write [[:w x 1]]; 0 ok; 0 write [[:w x 2]]; 0 ok")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because(
                         "process 0  write [[:w x 2]]: expected each key to be written once, but process 0"
                                 + "  write [[:w x 1]] writes it too"));

@@ -46,6 +46,7 @@ class MonotonicCheckerTest {
               process 0 read 7 at 0.001 s, and later process 0 read 6 at 0.005 s\
             """);
         assertThat(CHECKER.check(Calls.history("0 read; 0 ok x")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  read -> x: expected a number"));
     }
 

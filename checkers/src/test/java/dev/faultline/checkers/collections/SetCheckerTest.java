@@ -74,6 +74,7 @@ class SetCheckerTest {
     void a_read_that_began_before_the_last_acknowledgement_is_not_final() {
         Finding finding = find(all(added(0, 1), read(1, 1L), added(0, 2)));
         assertThat(finding.verdict())
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
                         "no read was answered after the last add had been acknowledged"));
     }

@@ -113,8 +113,10 @@ class SetFullCheckerTest {
     @Test
     void what_is_no_history_of_a_set_is_unknown() {
         assertThat(CHECKER.check(Calls.history("0 pop 1; 0 ok")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  pop 1: expected add or read"));
         assertThat(CHECKER.check(Calls.history("0 read; 0 ok 7")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  read -> 7: expected a collection of elements"));
     }
 

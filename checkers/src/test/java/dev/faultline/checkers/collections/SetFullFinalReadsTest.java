@@ -101,6 +101,7 @@ class SetFullFinalReadsTest {
                 .toList());
         assertThat(told(CHECKER, history)).isEqualTo("valid");
         assertThat(CHECKER.inEveryFinalRead().check(history))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
                         "no final read of n2 was answered, so elements may be missing there"));
     }

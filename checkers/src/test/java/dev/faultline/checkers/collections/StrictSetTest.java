@@ -136,6 +136,7 @@ class StrictSetTest {
 
         assertThat(found(LENIENT).verdict()).isInstanceOf(Valid.class);
         assertThat(found(STRICT).verdict())
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
                         "no final read was answered by n3, so acknowledged elements may be missing there"));
         read(3, 1L);

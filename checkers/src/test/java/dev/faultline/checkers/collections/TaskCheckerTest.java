@@ -140,6 +140,7 @@ class TaskCheckerTest {
     @Test
     void without_a_list_after_the_last_acknowledgement_nothing_is_known() {
         assertThat(find(all(submitted(0, 1), listed(1), submitted(0, 2))).verdict())
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NO_FINAL_READ.because(
                         "no list was answered after the last submission had been acknowledged"));
     }

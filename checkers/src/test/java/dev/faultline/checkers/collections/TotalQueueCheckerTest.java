@@ -104,12 +104,15 @@ class TotalQueueCheckerTest {
     @Test
     void what_cannot_be_told_is_unknown_with_the_cause() {
         assertThat(CHECKER.check(Calls.history("0 enqueue 1; 0 ok; 0 enqueue 2; 0 ok; 0 dequeue; 0 ok 1")))
+                .usingRecursiveComparison()
                 .isEqualTo(
                         Unknown.Kind.NO_FINAL_READ.because(
                                 "1 acknowledged message (2) never left the queue and may still be in it, because no client found the queue empty afterwards"));
         assertThat(CHECKER.check(Calls.history("0 pop 1; 0 ok")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  pop 1: expected enqueue, dequeue or drain"));
         assertThat(CHECKER.check(Calls.history("0 drain; 0 ok 7")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  drain -> 7: expected a list of messages"));
         assertThat(CHECKER.check(Calls.history("0 enqueue; 0 ok")).word()).isEqualTo("unknown");
     }

@@ -54,6 +54,7 @@ class UniqueIdsCheckerTest {
     @Test
     void says_which_function_was_expected() {
         assertThat(CHECKER.check(Calls.history("0 generate; 0 ok 1; 0 other; 0 ok 2")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because(
                         "process 0  other -> 2: expected generate as before, because one function must issue all ids"));
     }

@@ -132,6 +132,7 @@ class CausalConsistencyTest {
         CausalConsistency checker = CausalConsistency.of(CAUSAL).keyBy(KeyBy.VALUE_TUPLE);
         assertThat(checker.check(history)).isInstanceOf(Valid.class);
         assertThat(checker.budget(Budget.steps(5_000)).check(history))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.LIMIT.because("the search reached its limit of 5000 steps"));
     }
 

@@ -124,6 +124,7 @@ class SessionGuaranteesTest {
     @Test
     void aValueThatWasWrittenTwiceLeavesOnlyWhatOthersProve() {
         assertThat(check(READ_YOUR_WRITES, "0 write 1", "1 write 1", "0 read 1"))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because(
                         "it is unknown which write process 0 read: 1 was written more than once"));
         assertThat(check(READ_YOUR_WRITES, "0 write 1", "1 write 1", "0 read 1", "0 write 2", "0 read nil"))
@@ -175,6 +176,7 @@ class SessionGuaranteesTest {
     @Test
     void whatIsNeitherReadNorWriteIsNamed() {
         assertThat(check(READ_YOUR_WRITES, "0 write 1", "0 cas [1 2]"))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.UNREADABLE.because("process 0  cas [1 2]: expected read or write"));
     }
 

@@ -107,6 +107,7 @@ class BankCheckerTest {
     @Test
     void without_an_answered_read_nothing_is_known() {
         assertThat(find(transferred(0, 0, 1, 1)).verdict())
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
     }
 
@@ -141,6 +142,7 @@ class BankCheckerTest {
         BankChecker checker = new BankChecker();
         assertThat(checker.check(history(read(0, 50, 50), read(1, 45, 55)))).isInstanceOf(Valid.class);
         assertThat(checker.check(history(read(0, 50, 50))))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NOTHING_TESTED.because(
                         "only one read was answered, and the expected total was not specified"));
         Invalid invalid = (Invalid) checker.check(history(read(0, 50, 50), read(1, 45, 50)));
@@ -188,7 +190,9 @@ class BankCheckerTest {
     @Test
     void a_read_of_nil_learned_nothing() {
         Event[] nothing = {Event.invoke(0, "read", null), Event.ok(0, "read", null)};
-        assertThat(find(nothing).verdict()).isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
+        assertThat(find(nothing).verdict())
+                .usingRecursiveComparison()
+                .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
         assertThat(find(nothing, read(0, 10, 10, 10)).verdict()).isInstanceOf(Valid.class);
     }
 

@@ -117,6 +117,7 @@ class ListAppendCheckerTest {
     @Test
     void what_says_nothing_of_order_is_unknown() {
         assertThat(new ListAppendChecker().check(history("ax1; ax2")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
         assertThat(new ListAppendChecker().check(history("ax1; ax1; rx1")))
                 .isInstanceOfSatisfying(

@@ -227,6 +227,7 @@ class RwRegisterCheckerTest {
     @Test
     void what_nobody_can_know_is_unknown_with_its_cause() {
         assertThat(new RwRegisterChecker().check(history("wx1; wx2")))
+                .usingRecursiveComparison()
                 .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("no read was answered"));
         assertThat(new RwRegisterChecker().check(history("wx1; wx1; rx1")))
                 .isInstanceOfSatisfying(

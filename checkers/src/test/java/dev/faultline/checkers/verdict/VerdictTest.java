@@ -42,7 +42,9 @@ class VerdictTest {
 
     @Test
     void nothingCheckedIsNotValid() {
-        assertThat(Verdict.compose(List.of())).isEqualTo(Unknown.Kind.NOTHING_TESTED.because("nothing was checked"));
+        assertThat(Verdict.compose(List.of()))
+                .usingRecursiveComparison()
+                .isEqualTo(Unknown.Kind.NOTHING_TESTED.because("nothing was checked"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.faultline.harness.client;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +29,15 @@ public interface VersionedRegisters extends Registers {
         return held == null ? null : held.value();
     }
 
+    /** A mismatch counts only if {@link #read} confirms it, because {@link #held} may be stale where that is not. */
     @Override
     default boolean compareAndSet(String key, long expected, long value) throws Exception {
         Held held;
         try {
             held = held(key);
+            if ((held == null || held.value() != expected) && Objects.equals(read(key), expected)) {
+                throw new DefiniteFailure("conflict: the version that was read was not the current one");
+            }
         } catch (DefiniteFailure | InterruptedException e) {
             throw e;
         } catch (Exception e) {

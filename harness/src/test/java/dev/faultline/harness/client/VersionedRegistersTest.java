@@ -53,6 +53,36 @@ class VersionedRegistersTest {
     }
 
     @Test
+    void a_stale_version_is_no_mismatch_if_a_confirmed_read_shows_the_expected_value() throws Exception {
+        VersionedRegisters deposed = new VersionedRegisters() {
+            @Override
+            public Held held(String key) {
+                return new Held(4, 1);
+            }
+
+            @Override
+            public Long read(String key) {
+                return 5L;
+            }
+
+            @Override
+            public void write(String key, long value) {}
+
+            @Override
+            public boolean writeIf(String key, long version, long value) {
+                throw new AssertionError("nothing may be written");
+            }
+
+            @Override
+            public void close() {}
+        };
+        assertThatThrownBy(() -> deposed.compareAndSet("k", 5, 6))
+                .isInstanceOf(DefiniteFailure.class)
+                .hasMessageStartingWith("conflict");
+        assertThat(deposed.compareAndSet("k", 3, 6)).isFalse();
+    }
+
+    @Test
     void when_the_value_cannot_be_had_nothing_was_written() throws Exception {
         store.write("k", 5);
         store.reachable = false;

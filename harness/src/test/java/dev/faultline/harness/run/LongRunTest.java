@@ -120,6 +120,17 @@ class LongRunTest {
     }
 
     @Test
+    void a_loss_of_quorum_before_the_window_is_named() throws IOException {
+        RunFolder folder = stored("excused", Recorded.healthy());
+        Json.write(
+                folder.faults(),
+                Recorded.faults(Recorded.window(Recorded.PROOF, Recorded.nanos(2000), List.of(), null)));
+
+        assertThat(judge(BY_KEY, WINDOW).withoutReport(folder).sentence())
+                .endsWith("; quorum allowed outages of unmeasured length during 1 earlier fault");
+    }
+
+    @Test
     void balancing_counts_the_faults_before_the_window() throws IOException {
         RunFolder folder = stored("balanced", Recorded.healthy());
         ObjectMapper mapper = new ObjectMapper();

@@ -42,6 +42,18 @@ final class Excuses {
                                 + during));
     }
 
+    /** Of a long history only the end is measured. */
+    static List<Result> earlierLossesOfQuorum(StoredRun run) {
+        long count = Episode.of(run.faults().faults()).stream()
+                .filter(episode -> !episode.keepsMajority()
+                        && episode.injectStart() < run.earlier().windowFrom())
+                .count();
+        return count == 0
+                ? List.of()
+                : List.of(new Result.Excuse("quorum allowed outages of unmeasured length during " + count
+                        + (count == 1 ? " earlier fault" : " earlier faults")));
+    }
+
     /** The figures of the faults under which clients saw an outage. */
     static Stream<FaultFigures> outages(StoredRun run) {
         return run.measured().metrics().recovery().stream()

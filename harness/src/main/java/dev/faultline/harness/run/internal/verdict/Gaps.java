@@ -103,7 +103,7 @@ final class Gaps {
                 .flatMap(
                         unmatched -> alertRules(
                                 silent.getOrDefault(unmatched, List.of()),
-                                unmatched ? "matched no series" : "never fired")
+                                unmatched ? "a selector matched no series" : "never fired")
                                 .stream())
                 .toList();
     }

@@ -40,6 +40,7 @@ public final class Rules {
 
             // Nothing is excused or left out in silence.
             Excuses::outagesWithoutQuorum,
+            Excuses::earlierLossesOfQuorum,
             UnreachedGroups::check,
             Starvation::check,
             Gaps::replicasBehindEntry,

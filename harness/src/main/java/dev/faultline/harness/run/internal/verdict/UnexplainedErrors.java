@@ -26,7 +26,7 @@ final class UnexplainedErrors {
                 .toList();
         return unread.stream()
                 .findFirst()
-                .map(first -> unread.size() + " successful replies could not be checked; declare what they mean with"
+                .map(first -> unread.size() + " replies could not be checked; declare what they mean with"
                         + " result, absent or failed. The first: " + first.error());
     }
 

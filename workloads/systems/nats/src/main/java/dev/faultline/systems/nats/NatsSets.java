@@ -81,10 +81,18 @@ record NatsSets(NatsConnection connection) implements Sets {
                 .filter(message -> listed.contains(message.getSubject()))
                 .map(message -> NatsConnection.value(message.getData()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (last - reached > BEHIND_MAX) {
+        // What the leader no longer lists is lost, and does not make the replica count as behind.
+        if (listed.size() - elements.size() > BEHIND_MAX && last - reached > BEHIND_MAX) {
             throw new DefiniteFailure("a replica delivered messages only up to " + reached + " of " + last);
         }
-        for (long sequence = reached + 1; sequence <= last; sequence++) {
+        boolean complete = delivered.stream()
+                .map(Message::getSubject)
+                .collect(Collectors.toSet())
+                .containsAll(listed);
+        long end = complete && last - reached > BEHIND_MAX ? reached : last;
+        for (long sequence = Math.max(reached + 1, stream.getStreamState().getFirstSequence());
+                sequence <= end;
+                sequence++) {
             try {
                 elements.add(NatsConnection.value(
                         management.getMessage(STREAM, sequence).getData()));
