@@ -10,6 +10,7 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -124,6 +125,10 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
         details.put("reordered", overtaking.count());
         details.put("recovered", queue.recovered.size());
         details.put("recovered messages", queue.shown(queue.recovered));
+        if (!queue.perhapsTaken.isEmpty()) {
+            String messages = Words.count(queue.perhapsTaken.size(), "missing message", "missing messages");
+            details.put(Finding.NOT_CHECKED, List.of(messages + " (dequeues that timed out can explain that)"));
+        }
         return new Finding(name(), verdict(queue, overtaking), details);
     }
 

@@ -100,11 +100,10 @@ final class Gaps {
                 .filter(name -> !fired.contains(name))
                 .collect(Collectors.partitioningBy(withoutSeries::contains));
         return Stream.of(true, false)
-                .flatMap(
-                        unmatched -> alertRules(
-                                silent.getOrDefault(unmatched, List.of()),
-                                unmatched ? "a selector matched no series" : "never fired")
-                                .stream())
+                .flatMap(unmatched -> alertRules(
+                        silent.getOrDefault(unmatched, List.of()),
+                        unmatched ? "a selector matched no series" : "never fired")
+                        .stream())
                 .toList();
     }
 

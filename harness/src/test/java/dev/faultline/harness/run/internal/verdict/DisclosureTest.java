@@ -268,7 +268,9 @@ class DisclosureTest {
             polls.append(List.of(new AlertPoll(nanos(4000), nanos(4000), null, down, List.of(), List.of())));
         }
         assertThat(judge(List.of("availability>=99%"), kill(List.of("n3"), ALL)).notChecked())
-                .containsExactly("the alert rule Errors (a selector matched no series)", "the alert rule Degraded (never fired)");
+                .containsExactly(
+                        "the alert rule Errors (a selector matched no series)",
+                        "the alert rule Degraded (never fired)");
     }
 
     @ParameterizedTest

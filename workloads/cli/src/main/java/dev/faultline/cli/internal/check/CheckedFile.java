@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
+import dev.faultline.checkers.sanity.Stats;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
@@ -187,6 +188,16 @@ public record CheckedFile(
             return List.of();
         }
         List<String> phrases = new ArrayList<>(gaps());
+        List<String> neverOk = Stats.count(history).entrySet().stream()
+                .filter(function -> function.getValue().ok() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!neverOk.isEmpty()) {
+            phrases.add(listed(neverOk) + " (never succeeded)");
+        }
+        if (finding.checker().equals("bank") && !finding.details().containsKey("unknown transfers")) {
+            phrases.add("lost or doubled transfers (-o final-balances=yes)");
+        }
         if (!ignoredFields.isEmpty()) {
             phrases.add((ignoredFields.size() == 1 ? "the ignored field " : "the ignored fields ")
                     + listed(ignoredFields) + " (--field MEANING=NAME maps a field)");
