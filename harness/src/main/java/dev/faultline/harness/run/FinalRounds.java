@@ -5,19 +5,23 @@ import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
+import dev.faultline.harness.client.internal.ExpectsFinalState.Read;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.option.internal.OldReplay;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -48,14 +52,14 @@ record FinalRounds(
     /** A cluster may pass its readiness check a few seconds before it serves. These rounds span 15 s. */
     private static final int REFUSED_ROUNDS_MAX = 5;
 
-    record Plan(Generator operations, View view, int nodes, Predicate<@Nullable Object> unexpected) {}
+    /** @param expected null if any values will do on which the nodes agree */
+    record Plan(
+            Generator operations,
+            View view,
+            int nodes,
+            @Nullable Expectation expected) {}
 
-    record Answer(
-            int round,
-            int node,
-            String function,
-            @Nullable Object value,
-            @Nullable Answer before) {}
+    record Answer(int round, int node, Read read, @Nullable Answer before) {}
 
     private record Replica(Object key, int node) {}
 
@@ -66,26 +70,39 @@ record FinalRounds(
      * @param run builds the run from its last phase
      */
     static Generator ending(Test test, Supplier<Shape> shape, UnaryOperator<Generator> run) {
-        Optional<Expectation> expected = test.workload() instanceof ExpectsFinalState expects
+        boolean mayRepeat = !OldReplay.is(test.options())
+                && test.workload()
+                        .replicas(test.options())
+                        .map(Replicas::readsAgain)
+                        .orElse(true);
+        Optional<Expectation> expected = mayRepeat && test.workload() instanceof ExpectsFinalState expects
                 ? expects.expectation(test.options())
                 : Optional.empty();
         return expected.isEmpty()
-                ? run.apply(context -> of(test, shape.get(), value -> false).next(context))
+                ? run.apply(context -> of(test, shape.get(), null).next(context))
                 : new Expecting(run.apply(Generators.then()), expected.get(), test, shape);
     }
 
-    /** Follows the operations before the final ones, which the last phase of a run would not be told of. */
+    /**
+     * Follows the operations before the final ones, which the last phase of a run would not be told of, and
+     * notes in the history that the final reads are repeated.
+     */
     private record Expecting(Generator before, Expectation expected, Test test, Supplier<Shape> shape)
             implements Generator {
         @Override
         public Next next(Context context) {
             Next next = before.next(context);
+            if (next instanceof Next.Ready ready
+                    && ready.thread() == Context.FAULTS
+                    && ready.operation().function().equals(Phases.RECOVER)) {
+                next = new Next.Ready(
+                        new Operation(Phases.RECOVER, ExpectsFinalState.READS_AGAIN), ready.thread(), ready.rest());
+            }
             if (!(next instanceof Next.Done)) {
                 return next.within(rest -> new Expecting(rest, expected, test, shape));
             }
             return context.free().equals(context.all())
-                    ? Generators.onClients(of(test, shape.get(), expected::isUnmetBy))
-                            .next(context)
+                    ? Generators.onClients(of(test, shape.get(), expected)).next(context)
                     : Next.awaitingCompletion(this);
         }
 
@@ -93,21 +110,23 @@ record FinalRounds(
         public Generator completed(Context context, Invocation invocation, Completion completion) {
             return new Expecting(
                     before.completed(context, invocation, completion),
-                    expected.after(invocation, completion),
+                    expected.after(invocation, completion, context.now()),
                     test,
                     shape);
         }
     }
 
-    /** @param unexpected whether a value that was read is a reason to read again */
-    static Generator of(Test test, Shape shape, Predicate<@Nullable Object> unexpected) {
+    static Generator of(Test test, Shape shape, @Nullable Expectation expected) {
         Generator round = test.workload().finalOperations(shape, test.options());
-        return test.workload()
+        Optional<View> view = test.workload()
                 .replicas(test.options())
                 .filter(Replicas::readsAgain)
-                .map(replicas -> of(
-                        new Plan(round, replicas.view(), test.clientShape().nodes(), unexpected), test.recoveryTime()))
-                .orElse(round);
+                .map(Replicas::view);
+        if (view.isEmpty() && expected == null) {
+            return round;
+        }
+        View compared = view.orElse((function, value) -> Map.of());
+        return of(new Plan(round, compared, test.clientShape().nodes(), expected), test.recoveryTime());
     }
 
     static Generator of(Plan plan, Duration time) {
@@ -138,25 +157,32 @@ record FinalRounds(
     private boolean areUnsettled() {
         Map<Replica, Integer> latest = new HashMap<>();
         Map<Object, Set<@Nullable Object>> values = new HashMap<>();
+        List<Read> reads = new ArrayList<>();
         for (Answer answer = answers; answer != null; answer = answer.before) {
             int of = answer.round;
-            for (Map.Entry<?, ?> read :
-                    plan.view.of(answer.function, answer.value).entrySet()) {
+            reads.add(answer.read);
+            for (Map.Entry<?, ?> read : plan.view
+                    .of(answer.read.invocation().function(), answer.read.result())
+                    .entrySet()) {
                 if (latest.computeIfAbsent(new Replica(read.getKey(), answer.node), any -> of) == of) {
                     values.computeIfAbsent(read.getKey(), any -> new HashSet<>())
                             .add(read.getValue());
                 }
             }
         }
-        return values.values().stream()
-                .anyMatch(distinct -> distinct.size() > 1 || distinct.stream().anyMatch(plan.unexpected));
+        if (values.values().stream().anyMatch(distinct -> distinct.size() > 1)) {
+            return true;
+        }
+        Expectation expected = plan.expected;
+        return expected != null
+                && (values.values().stream().flatMap(Set::stream).anyMatch(expected::isUnmetBy)
+                        || expected.isMissingFrom(reads));
     }
 
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
         Answer more = completion.outcome() == Completion.Outcome.OK
-                ? new Answer(
-                        round, invocation.thread() % plan.nodes, invocation.function(), completion.value(), answers)
+                ? new Answer(round, invocation.thread() % plan.nodes, new Read(invocation, completion.value()), answers)
                 : answers;
         boolean failed = refused || completion.outcome() == Completion.Outcome.FAIL;
         Generator rest = current.completed(context, invocation, completion);

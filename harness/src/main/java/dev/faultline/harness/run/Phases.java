@@ -47,7 +47,7 @@ final class Phases {
     static Generator ending(Test test) {
         return phases(
                 onFaults(once(new Operation(RECOVER, null))),
-                onClients(FinalRounds.of(test, test.clientShape(), value -> false)));
+                onClients(FinalRounds.of(test, test.clientShape(), null)));
     }
 
     static Generator of(Generator load, FaultPlan plan, Duration limit, Generator finalOperations) {

@@ -6,17 +6,32 @@ import static dev.faultline.harness.generator.Generators.once;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.client.Replicas;
+import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
 import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Four clients read two nodes, with a recovery time of 10 s. */
 class FinalRoundsTest {
     private static final Completion REFUSED = Completion.fail(null, "refused");
+
+    private record NotStale() implements Expectation {
+        @Override
+        public Expectation after(Invocation invocation, Completion completion, long nanos) {
+            return this;
+        }
+
+        @Override
+        public boolean isUnmetBy(@Nullable Object value) {
+            return "stale".equals(value);
+        }
+    }
 
     /** The seconds at which the rounds began, given what a thread is answered at a second. */
     private static List<Long> rounds(BiFunction<Integer, Long, Completion> answer) {
@@ -29,7 +44,7 @@ class FinalRoundsTest {
                 })
                 .run(onClients(FinalRounds.of(
                         new FinalRounds.Plan(
-                                eachThread(once(Operation.of("read"))), Replicas::keyed, 2, "stale"::equals),
+                                eachThread(once(Operation.of("read"))), Replicas::keyed, 2, new NotStale()),
                         Duration.ofSeconds(10))));
         List<Long> rounds = seconds.stream().distinct().toList();
         assertThat(seconds).hasSize(4 * rounds.size());

@@ -10,6 +10,7 @@ import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Row;
 import dev.faultline.harness.client.Transactions.Transaction;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Clients write and delete rows, and look up a range of values both in a secondary index and in its table, in one
  * transaction. The two must return the same rows.
  */
-public final class Index implements Workload<Transactions> {
+public final class Index implements Workload<Transactions>, ExpectsFinalState {
+    private static final LostWrites LOST = new LostWrites(Index::writes, Index::table);
     private static final Keyword INDEX = Keyword.of("index");
     private static final Keyword TABLE = Keyword.of("table");
     private static final String COMPARE = "compare";
@@ -169,8 +172,13 @@ public final class Index implements Workload<Transactions> {
     }
 
     @Override
+    public Optional<Expectation> expectation(Options options) {
+        return LOST.expectation(options);
+    }
+
+    @Override
     public Checker checker(Options options) {
-        return new LostWrites(Index::writes, Index::table).after(new IndexChecker(Settling.seconds(options)), options);
+        return LOST.after(new IndexChecker(Settling.seconds(options)), options);
     }
 
     private static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation call) {

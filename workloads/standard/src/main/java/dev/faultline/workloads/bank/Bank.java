@@ -6,6 +6,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.then;
 
+import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
@@ -13,6 +14,9 @@ import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.txn.BankChecker;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.client.Transactions;
@@ -30,6 +34,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
+import dev.faultline.workloads.internal.LostWrites;
 import dev.faultline.workloads.internal.Settling;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -321,10 +326,25 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     @Override
     public Checker checker(Options options) {
         BankChecker bank = new BankChecker(options.number("accounts"), balance(options)).sagas(checksSagas(options));
+        if (finalBalances(options).equals(AUTO) && !readsAreFresh(options)) {
+            return new ExtendedChecker(
+                    bank, (history, found) -> mayBeStale(bank, history), history -> Optional.empty());
+        }
         Checker base = finalBalances(options).equals(AUTO)
-                ? bank.finalBalancesWherePossible(readsAreFresh(options))
+                ? bank.finalBalancesWherePossible(true)
                 : bank.finalBalances(finalBalances(options).equals("yes"));
         return new ExtendedChecker(base, RefusedTransfers::check, history -> Optional.empty());
+    }
+
+    /** A mismatch proves nothing unless the reads had time to catch up. */
+    private static Finding mayBeStale(BankChecker bank, History history) {
+        Finding found = bank.finalBalancesWherePossible(false).find(history);
+        if (found.verdict() instanceof Unknown unknown
+                && unknown.kind() == Unknown.Kind.MAY_BE_STALE
+                && !ExpectsFinalState.readAgain(history)) {
+            found = LostWrites.unchecked(found, "final balances that do not match the transfers are stale or wrong");
+        }
+        return found.verdict() instanceof Valid ? RefusedTransfers.check(history, found) : found;
     }
 
     @Override

@@ -29,7 +29,7 @@ record Ledger(List<Long> balances, @Nullable Unknowns unknown) implements Expect
     }
 
     @Override
-    public Ledger after(Invocation invocation, Completion completion) {
+    public Ledger after(Invocation invocation, Completion completion, long nanos) {
         if (!invocation.function().equals("transfer")) {
             return this;
         }

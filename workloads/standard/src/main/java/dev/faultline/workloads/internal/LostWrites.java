@@ -13,9 +13,10 @@ import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Replicas.Demand;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
+import dev.faultline.harness.client.internal.ExpectsFinalState.Expectation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  * checkers accept a store that has lost its latest writes, or all of them.
  *
  * <p>A final read shows a write if it returns a list that contains the written element, or the value of any write that
- * may have come later. A missing write is INVALID if final reads are linearizable. Otherwise it is UNKNOWN, unless the
- * write is so recent that ordinary replication lag explains it. The time is O(n log n) in the number of writes.
+ * may have come later. A missing write is INVALID if final reads are linearizable. Otherwise the run reads again, and
+ * the write is UNKNOWN if it stays missing. A run that did not read again lists it as not checked.
+ * The time is O(n log n) in the number of writes.
  *
  * @param writes what an operation writes
  * @param reads what a successful operation has read for those keys that were written; null for an absent key
@@ -53,9 +56,6 @@ public record LostWrites(
             Demand.AGREE.word(),
             Demand.LINEARIZABLE.word());
 
-    /** Reads that may be stale need not show a write that is more recent than this. */
-    private static final Duration LAG = Duration.ofSeconds(5);
-
     /** @param value null for a delete */
     public record Write(
             Operation operation, long key, @Nullable Object value) {}
@@ -68,24 +68,44 @@ public record LostWrites(
     /** A checker that also looks for lost writes. */
     public ExtendedChecker after(Checker checker, Options options) {
         return new ExtendedChecker(
-                checker, (history, found) -> judge(found, losses(history), options), history -> Optional.empty());
+                checker,
+                (history, found) -> judge(history, found, losses(history), options),
+                history -> Optional.empty());
+    }
+
+    /** What makes a run read again while a write is missing. */
+    public Optional<Expectation> expectation(Options options) {
+        return unlessFresh(RecentWrites.none(this), options);
+    }
+
+    /** Only reads that may be stale are worth repeating. */
+    public static Optional<Expectation> unlessFresh(Expectation expected, Options options) {
+        return Demand.of(options) == Demand.LINEARIZABLE ? Optional.empty() : Optional.of(expected);
     }
 
     private List<Loss> losses(History history) {
+        List<Operation> changes = history.operations().stream()
+                .filter(operation -> !writes.apply(operation).isEmpty())
+                .toList();
+        return losses(changes, finalReads(history, changes), Operation::invokedRank, Operation::completedRank);
+    }
+
+    /** @param began when an operation began, on the same scale as {@code ended} */
+    List<Loss> losses(
+            List<Operation> changes,
+            List<Operation> finalReads,
+            ToLongFunction<Operation> began,
+            ToLongFunction<Operation> ended) {
         NavigableMap<Long, List<Write>> written = new TreeMap<>();
-        for (Operation operation : history.operations()) {
+        for (Operation operation : changes) {
             if (operation.outcome() != Outcome.FAIL) {
                 for (Write write : writes.apply(operation)) {
                     written.computeIfAbsent(write.key, key -> new ArrayList<>()).add(write);
                 }
             }
         }
-        List<Operation> changes = written.values().stream()
-                .flatMap(List::stream)
-                .map(Write::operation)
-                .toList();
         Map<Long, List<Read>> seen = new HashMap<>();
-        for (Operation read : finalReads(history, changes)) {
+        for (Operation read : finalReads) {
             reads.apply(read, written.navigableKeySet())
                     .forEach((key, value) ->
                             seen.computeIfAbsent(key, any -> new ArrayList<>()).add(new Read(read, value)));
@@ -93,24 +113,29 @@ public record LostWrites(
         List<Loss> losses = new ArrayList<>();
         written.forEach((key, ofKey) -> {
             if (seen.containsKey(key)) {
-                addLosses(ofKey, seen.get(key), losses);
+                addLosses(ofKey, seen.get(key), began, ended, losses);
             }
         });
         return losses;
     }
 
-    private static void addLosses(List<Write> writes, List<Read> reads, List<Loss> losses) {
+    private static void addLosses(
+            List<Write> writes,
+            List<Read> reads,
+            ToLongFunction<Operation> began,
+            ToLongFunction<Operation> ended,
+            List<Loss> losses) {
         // For each value, the last position in the history at which a write of it may have taken effect.
-        Map<@Nullable Object, Integer> latest = new HashMap<>();
+        Map<@Nullable Object, Long> latest = new HashMap<>();
         for (Write write : writes) {
             Operation operation = write.operation;
-            latest.merge(write.value, operation.isOk() ? operation.completedRank() : Operation.NEVER, Math::max);
+            latest.merge(write.value, operation.isOk() ? ended.applyAsLong(operation) : Long.MAX_VALUE, Math::max);
         }
         for (Write write : writes) {
             boolean shown = reads.stream()
                     .anyMatch(read -> read.value instanceof List<?> elements
                             ? elements.contains(write.value)
-                            : latest.getOrDefault(read.value, -1) > write.operation.invokedRank());
+                            : latest.getOrDefault(read.value, -1L) > began.applyAsLong(write.operation));
             if (write.operation.isOk() && !shown) {
                 losses.add(new Loss(write.operation, reads.get(reads.size() - 1).operation));
             }
@@ -140,7 +165,7 @@ public record LostWrites(
     }
 
     /** What these losses make of a VALID finding, by the option {@code final-reads}. */
-    public static Finding judge(Finding found, List<Loss> losses, Options options) {
+    public static Finding judge(History history, Finding found, List<Loss> losses, Options options) {
         if (losses.isEmpty()) {
             return found;
         }
@@ -158,19 +183,21 @@ public record LostWrites(
                             Cited.lost(oldest.write, "was acknowledged and then lost"),
                             Cited.symptom(oldest.read, "a final read that lacks it"))));
         }
-        if (losses.stream().anyMatch(loss -> loss.read.invokedAt() - loss.write.completedAt() >= LAG.toNanos())) {
+        if (ExpectsFinalState.readAgain(history)) {
             return with(
                     found,
                     Unknown.Kind.MAY_BE_STALE.because(missing + ", first in " + oldest.write.call()
                             + "; this is data loss unless those reads are stale (if they cannot be, pass --option"
                             + " final-reads=linearizable)"));
         }
+        return unchecked(found, "writes that the final reads lack are late or lost");
+    }
+
+    /** A VALID finding that names the question which one round of possibly stale reads leaves open. */
+    public static Finding unchecked(Finding found, String question) {
         Map<String, Object> details = new LinkedHashMap<>(found.details());
-        details.put(
-                Finding.NOT_CHECKED,
-                List.of("whether writes that are missing from the last " + LAG.toSeconds()
-                        + " s are late or lost (--option final-reads=linearizable)"));
-        return new Finding(found.checker(), found.verdict(), details);
+        details.put(Finding.NOT_CHECKED, List.of("whether " + question + " (--option final-reads=linearizable)"));
+        return new Finding(found.checker(), Verdict.valid(), details);
     }
 
     private static Finding with(Finding found, Verdict verdict) {

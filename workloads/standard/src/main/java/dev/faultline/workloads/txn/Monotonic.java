@@ -14,6 +14,7 @@ import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Transactions.Transaction;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
@@ -34,7 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Clients increment and read one number, which must never appear to decrease. */
-public final class Monotonic extends RowWorkload {
+public final class Monotonic extends RowWorkload implements ExpectsFinalState {
     private static final String READ = "read";
     private static final String INCREMENT = "increment";
     private static final Option ACROSS = Option.oneOf(
@@ -83,6 +84,30 @@ public final class Monotonic extends RowWorkload {
     @Override
     public boolean canBeRouted(Options options) {
         return WriteNodes.allWrite(options);
+    }
+
+    @Override
+    public Optional<Expectation> expectation(Options options) {
+        return LostWrites.unlessFresh(new Increments(0), options);
+    }
+
+    private record Increments(long acknowledged) implements Expectation {
+        @Override
+        public Expectation after(Invocation invocation, Completion completion, long nanos) {
+            return invocation.function().equals(INCREMENT) && completion.outcome() == Completion.Outcome.OK
+                    ? new Increments(acknowledged + 1)
+                    : this;
+        }
+
+        @Override
+        public boolean isMissingFrom(List<Read> reads) {
+            return reads.stream()
+                            .filter(read -> read.result() instanceof Long)
+                            .mapToLong(read -> number(read.result()))
+                            .max()
+                            .orElse(acknowledged)
+                    < acknowledged;
+        }
     }
 
     @Override
@@ -135,7 +160,7 @@ public final class Monotonic extends RowWorkload {
                         .skip(Math.max(0, number(read.result())))
                         .map(increment -> new LostWrites.Loss(increment, read)))
                 .toList();
-        return LostWrites.judge(found, losses, options);
+        return LostWrites.judge(history, found, losses, options);
     }
 
     private static long number(@Nullable Object result) {

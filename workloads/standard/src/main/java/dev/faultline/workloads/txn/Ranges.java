@@ -11,6 +11,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Row;
 import dev.faultline.harness.client.Transactions.Transaction;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Turn;
 import dev.faultline.harness.operation.Completion;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Transactions that insert rows and query ranges of keys or of values, which reveals phantoms. Consecutive transactions
  * share a <em>block</em> of keys and values, so that they conflict, and later ones move on, so that results stay small.
  */
-public final class Ranges extends RowWorkload {
+public final class Ranges extends RowWorkload implements ExpectsFinalState {
     private static final Keyword INSERT = Keyword.of("insert");
     private static final Keyword KEYS = Keyword.of("keys");
     private static final Keyword VALUES = Keyword.of("values");
@@ -52,6 +54,9 @@ public final class Ranges extends RowWorkload {
     private static final int SHUFFLE = 27;
 
     private static final int FINAL_ATTEMPTS = 3;
+
+    private static final LostWrites LOST =
+            new LostWrites(call -> StepTraffic.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys));
 
     @Override
     public List<Option> options() {
@@ -154,9 +159,13 @@ public final class Ranges extends RowWorkload {
     }
 
     @Override
+    public Optional<Expectation> expectation(Options options) {
+        return LOST.expectation(options);
+    }
+
+    @Override
     public Checker checker(Options options) {
-        return new LostWrites(call -> StepTraffic.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys))
-                .after(new RangeChecker(StepTransactions.level(options)), options);
+        return LOST.after(new RangeChecker(StepTransactions.level(options)), options);
     }
 
     /** What a transaction's queries by key returned for those of the keys that lie in their ranges. */

@@ -10,6 +10,7 @@ import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Transaction;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Transactions of a few steps. Each step reads one of a few records or writes a unique value to it. New records replace
  * old ones during the run, so that no record gets too many writes. The history must satisfy the chosen isolation level.
  */
-public abstract class StepTransactions implements Workload<Transactions> {
+public abstract class StepTransactions implements Workload<Transactions>, ExpectsFinalState {
     static final String CONSISTENCY = "consistency";
     static final String LEVEL_MEANING =
             "the isolation level to check. The default is strict-serializable on systems that guarantee it";
@@ -208,13 +209,20 @@ public abstract class StepTransactions implements Workload<Transactions> {
         return Set.of("read");
     }
 
+    private LostWrites lostWrites() {
+        return new LostWrites(call -> StepTraffic.writes(call, writing), (read, keys) -> rowsRead(read.result()));
+    }
+
+    @Override
+    public Optional<Expectation> expectation(Options options) {
+        return lostWrites().expectation(options);
+    }
+
     @Override
     public final Checker checker(Options options) {
-        LostWrites lost =
-                new LostWrites(call -> StepTraffic.writes(call, writing), (read, keys) -> rowsRead(read.result()));
         // Transactions that only ever see their own writes satisfy the weaker levels.
         return ExtendedChecker.needing(
-                lost.after(checker(level(options)), options),
+                lostWrites().after(checker(level(options)), options),
                 call -> StepTraffic.seesOthers(call.result()),
                 "no read returned what another transaction wrote");
     }

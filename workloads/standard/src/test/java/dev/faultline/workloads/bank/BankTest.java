@@ -137,9 +137,9 @@ class BankTest {
     void the_final_reads_are_repeated_only_for_balances_that_a_stale_read_could_explain() throws Exception {
         Expectation expected = workload.expectation(options)
                 .orElseThrow()
-                .after(new Invocation(0, 0, 0, "transfer", transfer(0, 1, 2)), Completion.ok(null))
-                .after(new Invocation(0, 0, 0, "transfer", transfer(1, 0, 1)), Completion.fail(null, "refused"))
-                .after(new Invocation(0, 0, 0, "transfer", transfer(2, 3, 1)), Completion.info(null, "timeout"));
+                .after(new Invocation(0, 0, 0, "transfer", transfer(0, 1, 2)), Completion.ok(null), 1)
+                .after(new Invocation(0, 0, 0, "transfer", transfer(1, 0, 1)), Completion.fail(null, "refused"), 1)
+                .after(new Invocation(0, 0, 0, "transfer", transfer(2, 3, 1)), Completion.info(null, "timeout"), 1);
         assertThat(expected.isUnmetBy(Map.of(0L, 1L, 1L, 5L, 2L, 3L, 3L, 3L))).isFalse();
         assertThat(expected.isUnmetBy(Map.of("0", 1L, "1", 5L, "2", 2L, "3", 4L)))
                 .isFalse();

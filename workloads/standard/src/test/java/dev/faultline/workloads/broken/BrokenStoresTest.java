@@ -90,9 +90,38 @@ class BrokenStoresTest {
         "index, FORGETS_AT_THE_END, unknown", "index, STALE_READS, valid",
         "monotonic, APPLIES_TWICE, invalid", "monotonic, STALE_READS, valid"
     })
-    void reads_that_may_be_stale_excuse_only_the_latest_writes(String workload, Defect defect, String expected)
-            throws Exception {
+    void reads_that_may_be_stale_excuse_no_loss(String workload, Defect defect, String expected) throws Exception {
         expect(expected, workload, new MemorySystem(defect, ReadGuarantee.UNKNOWN), test -> {});
+    }
+
+    @ParameterizedTest
+    @CsvSource({"append", "rw-register", "ranges", "index", "monotonic", "bank"})
+    void final_reads_are_repeated_to_tell_lost_writes_from_late_ones(String workload) throws Exception {
+        // The clients of monotonic also see the number decrease.
+        String loss = workload.equals("monotonic") ? "invalid" : "unknown";
+        expect(loss, workload, new MemorySystem(Defect.LOSES_LAST_WRITES, ReadGuarantee.UNKNOWN), test -> {});
+        VerdictRecord late = expect("valid", workload, lagging(), test -> test.recoveryTime(Duration.ofSeconds(10)));
+        assertThat(late.notChecked()).noneMatch(gap -> gap.contains("final-reads=linearizable"));
+        expect("unknown", workload, lagging(), test -> test.recoveryTime(Duration.ofSeconds(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"append", "rw-register", "ranges", "index", "monotonic", "bank"})
+    void a_correct_store_is_read_only_once(String workload) throws Exception {
+        MemorySystem system = new MemorySystem(Defect.NONE, ReadGuarantee.UNKNOWN);
+        expect("valid", workload, system, test -> {});
+        assertThat(system.sinceRecovery()).isLessThan(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"append", "bank"})
+    void one_round_of_stale_reads_leaves_the_last_writes_unchecked(String workload) throws Exception {
+        VerdictRecord verdict = expect("valid", workload, lagging(), test -> test.option("read-replicas", "no"));
+        assertThat(verdict.notChecked()).anyMatch(gap -> gap.contains("final-reads=linearizable"));
+    }
+
+    private static MemorySystem lagging() {
+        return new MemorySystem(Defect.LAGGING_READS, ReadGuarantee.UNKNOWN);
     }
 
     @ParameterizedTest
@@ -147,7 +176,7 @@ class BrokenStoresTest {
         return ServiceLoader.load(Workload.class).stream().map(ServiceLoader.Provider::get);
     }
 
-    private void expect(String expected, String name, MemorySystem system, Consumer<TestBuilder> changes)
+    private VerdictRecord expect(String expected, String name, MemorySystem system, Consumer<TestBuilder> changes)
             throws Exception {
         Workload<?> workload = registered()
                 .filter(each -> each.name().equals(name))
@@ -168,5 +197,6 @@ class BrokenStoresTest {
         assertThat(verdict.verdict())
                 .as("%s on %s: %s", name, system, verdict.sentence())
                 .isEqualTo(expected);
+        return verdict;
     }
 }

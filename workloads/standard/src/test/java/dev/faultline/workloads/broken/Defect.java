@@ -15,6 +15,10 @@ enum Defect {
     DROPS_WRITES,
     /** Transactions that only read see the data of one second ago. */
     STALE_READS,
+    /** Transactions that only read see the data of six seconds ago, or the first write until then. */
+    LAGGING_READS,
+    /** Once the load has ended, the transactions of its last two seconds are undone. */
+    LOSES_LAST_WRITES,
     /** A lock is granted, or a candidate is elected, although another client holds that position. */
     EXCLUDES_NOBODY,
     /** A write with an old fencing token or epoch is accepted. */

@@ -15,13 +15,14 @@ import java.util.stream.Stream;
 
 /** Rows with an index, and lists. Transactions run one at a time, and their writes are applied at the commit. */
 final class MemoryRows implements Transactions {
-    private static final long STALE_NANOS = 1_000_000_000;
+    private static final long SECOND = 1_000_000_000;
 
     private final Defect defect;
     private final Clock clock;
-    private final State stored = new State();
+    private State stored = new State();
     private final TreeMap<Long, State> past = new TreeMap<>(Map.of(Long.MIN_VALUE, new State()));
     private long writes;
+    private boolean written;
 
     MemoryRows(Defect defect, Clock clock) {
         this.defect = defect;
@@ -46,9 +47,12 @@ final class MemoryRows implements Transactions {
     public <T> T transact(Body<T> body) throws Exception {
         Steps steps = new Steps(stored.copy());
         T result = body.in(steps);
-        if (defect == Defect.STALE_READS && steps.changes.isEmpty()) {
-            return body.in(new Steps(Objects.requireNonNull(past.floorEntry(clock.nanos() - STALE_NANOS))
-                    .getValue()));
+        boolean stale = defect == Defect.STALE_READS || defect == Defect.LAGGING_READS;
+        if (stale && steps.changes.isEmpty()) {
+            Steps old =
+                    new Steps(secondsAgo(defect == Defect.STALE_READS ? 1 : 6).copy());
+            T oldResult = body.in(old);
+            return old.changes.isEmpty() ? oldResult : result; // A refused transfer might succeed on old data.
         }
         for (Consumer<State> change : steps.changes) {
             if (defect != Defect.DROPS_WRITES || ++writes % 20 != 0) {
@@ -57,10 +61,21 @@ final class MemoryRows implements Transactions {
         }
         if (defect == Defect.APPLIES_TWICE && !steps.changes.isEmpty()) {
             body.in(new Steps(stored));
-        } else if (defect == Defect.STALE_READS) {
-            past.put(clock.nanos(), stored.copy());
+        } else if (stale || defect == Defect.LOSES_LAST_WRITES) {
+            boolean first = defect == Defect.LAGGING_READS && !steps.changes.isEmpty() && !written;
+            past.put(first ? Long.MIN_VALUE : clock.nanos(), stored.copy());
+            written |= first;
         }
         return result;
+    }
+
+    private State secondsAgo(int seconds) {
+        return Objects.requireNonNull(past.floorEntry(clock.nanos() - seconds * SECOND))
+                .getValue();
+    }
+
+    void undoLastWrites() {
+        stored = secondsAgo(2).copy();
     }
 
     @Override

@@ -84,6 +84,8 @@ final class MemorySystem
     private final ReadGuarantee guarantee;
     private int size;
     private long changes;
+    private long recoveredAt;
+    private long lastRequestAt;
 
     MemorySystem(Defect defect, ReadGuarantee guarantee) {
         this.defect = defect;
@@ -141,10 +143,18 @@ final class MemorySystem
     /** The runner asks this between the load and the final operations. */
     @Override
     public Optional<String> recovered(Cluster cluster, Duration patience) {
+        recoveredAt = time.nanos();
         if (defect == Defect.FORGETS_AT_THE_END) {
             stores.clear();
+        } else if (defect == Defect.LOSES_LAST_WRITES) {
+            stores.values().forEach(store -> store.rows.undoLastWrites());
         }
         return Optional.empty();
+    }
+
+    /** The virtual time from the recovery to the last final operation. */
+    Duration sinceRecovery() {
+        return Duration.ofNanos(lastRequestAt - recoveredAt);
     }
 
     @Override
@@ -239,6 +249,7 @@ final class MemorySystem
     }
 
     private MemoryStore store(Node node, Method method) {
+        lastRequestAt = time.nanos();
         boolean dropped = defect == Defect.DROPS_WRITES && CHANGES.contains(method.getName()) && ++changes % 20 == 0;
         return dropped || defect == Defect.STORES_NOTHING
                 ? new MemoryStore(defect, size, time)
