@@ -17,7 +17,9 @@ final class Missing {
         }
         String sentence = run.verdict().sentence();
         String remedy = "Check the stored run again to get advice: " + Command.analyze(run.path());
-        return Stream.concat(Stream.of(sentence), run.faults().incidents().stream())
+        Stream<String> first =
+                run.calls().size() == 0 ? Stream.of("No operation was recorded.", sentence) : Stream.of(sentence);
+        return Stream.concat(first, run.faults().incidents().stream())
                 .distinct()
                 .map(cause -> new Reason("", cause, remedy))
                 .toList();

@@ -4,17 +4,20 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
+import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.Refusals;
 import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,11 +45,32 @@ final class Gaps {
         if (run.test().objectives().stream().anyMatch(Gaps::boundsOutages)) {
             return List.of();
         }
-        OptionalLong longest =
-                Excuses.outages(run).mapToLong(FaultFigures::outage).max();
-        return gap("availability (no --objective for it"
-                + (longest.isPresent() ? "; the longest outage was " + Excuses.seconds(longest.getAsLong()) : "")
-                + ")");
+        StringBuilder phrase = new StringBuilder("availability (no --objective for it");
+        AvailabilityFigures figures = run.measured().metrics().availability();
+        Double percent = figures == null ? null : figures.run().percent();
+        if (percent != null && percent < 100) {
+            phrase.append("; it was ").append(Unit.PERCENT.print(percent));
+        }
+        Excuses.outages(run)
+                .mapToLong(FaultFigures::outage)
+                .max()
+                .ifPresent(longest -> phrase.append("; the longest outage was ").append(Excuses.seconds(longest)));
+        return gap(phrase + ")");
+    }
+
+    /** A few random faults can all miss the group that holds the data. */
+    static List<Result> groupsNeverHit(StoredRun run) {
+        Set<String> hit = new HashSet<>();
+        for (Window fault : run.faults().faults()) {
+            hit.addAll(fault.targets());
+        }
+        List<String> spared = run.test().topology().groups().stream()
+                .filter(group -> Collections.disjoint(group.nodes(), hit))
+                .map(Group::name)
+                .toList();
+        return spared.isEmpty() || run.faults().faults().isEmpty()
+                ? List.of()
+                : gap("faults on " + Names.some(spared) + " (aim one with KIND@GROUP)");
     }
 
     /** Whether an outage can break this objective. */

@@ -43,6 +43,7 @@ public final class Rules {
             Excuses::earlierLossesOfQuorum,
             UnreachedGroups::check,
             Starvation::check,
+            Gaps::groupsNeverHit,
             Gaps::replicasBehindEntry,
             Gaps::podsNeverReplaced,
             Gaps::silentAlertRules,

@@ -1,9 +1,12 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.internal.closing.ServiceTally;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.LoadRecord.Attempts;
 import dev.faultline.harness.store.internal.LoadRecord.Kind;
 import dev.faultline.harness.store.internal.LoadRecord.State;
 import java.util.ArrayList;
@@ -14,6 +17,9 @@ import java.util.Set;
 
 /** The rule that the system serves again once the faults are over. */
 final class ServiceAfterFaults {
+    /** Fewer failures may be those of connections that the last fault broke. */
+    private static final int FAILURES_MIN = 5;
+
     private ServiceAfterFaults() {}
 
     static List<Result> check(StoredRun run) {
@@ -28,6 +34,7 @@ final class ServiceAfterFaults {
         List<Result> results = new ArrayList<>();
         UnexplainedErrors.unseenReturn(
                         run.service(), run.faults(), run.workload().answers(), run.failover())
+                .or(() -> partlyDown(run))
                 .ifPresent(remark -> results.add(new Result.Remark(remark)));
         if (kinds != null && !run.faults().faults().isEmpty()) {
             kinds.stream()
@@ -36,6 +43,34 @@ final class ServiceAfterFaults {
                             results.add(new Result.NotChecked("no " + kind.name() + " was sent after the last fault")));
         }
         return results;
+    }
+
+    /** Half of the earlier share is enough to pass, which a system with one broken replica of two still reaches. */
+    private static Optional<String> partlyDown(StoredRun run) {
+        FaultsRecord.Recovery recovery = run.faults().recovery();
+        Long recovered = recovery == null ? null : recovery.recoveredAt();
+        if (recovered == null || run.faults().faults().isEmpty()) {
+            return Optional.empty();
+        }
+        long firstFault = run.faults().faults().get(0).injectStart();
+        Attempts before = Attempts.NONE;
+        Attempts after = Attempts.NONE;
+        for (Operation call : run.service().operations()) {
+            boolean served = Reply.to(call, run.workload().answers()).serves();
+            before = call.completedAt() >= 0 && call.completedAt() < firstFault ? before.plus(served) : before;
+            after = call.invokedAt() >= recovered ? after.plus(served) : after;
+        }
+        long failed = after.sent() - after.served();
+        return failed >= FAILURES_MIN && 4 * failed >= after.sent() && 10 * before.served() > 9 * before.sent()
+                ? Optional.of(String.format(
+                        Locale.ROOT,
+                        "%,d of %,d operations failed after the recovery, and %,d of %,d before the faults, so a part"
+                                + " of the system may still be down",
+                        failed,
+                        after.sent(),
+                        before.sent() - before.served(),
+                        before.sent()))
+                : Optional.empty();
     }
 
     /** A system that did not recover gets no closing load, and has a cause of its own. */

@@ -23,6 +23,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
@@ -145,7 +146,8 @@ class DisclosureTest {
                 "topology",
                 json.valueToTree(new Topology(List.of(), groups, groups.isEmpty() ? NOBODY : List.of("n1"))));
         json.writeValue(folder.test().toFile(), test);
-        Json.write(folder.faults(), Recorded.faults(faults));
+        FaultsRecord.Recovery recovery = new FaultsRecord.Recovery(nanos(6000), nanos(6000), "ready", "seen");
+        Json.write(folder.faults(), new FaultsRecord(List.of(faults), recovery, List.of()));
         Files.deleteIfExists(folder.history());
         HistoryWriter.write(recorded.history(), folder.history());
         StagedCluster cluster = new StagedCluster(3);
@@ -164,7 +166,7 @@ class DisclosureTest {
         assertThat(verdict.verdict()).isEqualTo("valid");
         assertThat(verdict.sentence()).endsWith("; quorum allowed an outage of 3.0 s during F1 (kill n3)");
         assertThat(verdict.notChecked())
-                .containsExactly("availability (no --objective for it; the longest outage was 3.0 s)");
+                .containsExactly("availability (no --objective for it; it was 69.72 %; the longest outage was 3.0 s)");
         assertThat(folder.report()).content().contains("quorum allowed an outage", "Not checked: ");
         assertThat(Json.read(folder.verdict(), VerdictRecord.class).notChecked())
                 .isEqualTo(verdict.notChecked());
@@ -242,6 +244,30 @@ class DisclosureTest {
         assertThat(verdict.verdict()).isEqualTo("valid");
         assertThat(verdict.story().toString().contains("while db had no quorum"))
                 .isEqualTo(named);
+    }
+
+    @Test
+    void the_groups_that_no_fault_hit_are_named() throws IOException {
+        load(0, 0);
+        groups = List.of(ENTRY, new Group("db", List.of("n2"), 1, NOBODY, false, true));
+        assertThat(judge(List.of("availability>=99%"), kill(List.of("n1"), NOBODY))
+                        .notChecked())
+                .containsExactly("faults on db (aim one with KIND@GROUP)");
+    }
+
+    @Test
+    void a_system_that_fails_every_third_request_after_its_recovery_gets_a_remark() throws IOException {
+        for (long at = 0; at < 8000; at += 100) {
+            if (at >= 6000 && at % 300 == 0) {
+                recorded.unknown(at, at, at + 10, "add", at / 100);
+            } else {
+                recorded.ok(0, at, at + 10, "add", at / 100, at / 100);
+            }
+        }
+        assertThat(judge(List.of(), kill(List.of("n3"), ALL)).story())
+                .containsExactly(
+                        "7 of 20 operations failed after the recovery, and 0 of 30 before the faults, so a part"
+                                + " of the system may still be down");
     }
 
     @Test
