@@ -87,10 +87,13 @@ final class CitedStory {
                 story.add(culprits.size() == 1 ? Story.during(window, within.get(0)) : during(window, within));
             }
         }
-        // A fault can destroy what was acknowledged long before it, so a quiet time says nothing about a loss.
-        if (!hasLosses) {
+        // A fault can destroy what was acknowledged long before it, so a quiet time says nothing about a loss. It is
+        // only named to account for the rest of the operations, after the sentences about those that met a fault.
+        boolean someMetFaults = story.size() > witness.story().size();
+        if (!hasLosses || (timing.isEmpty() && someMetFaults)) {
             undisturbed().ifPresent(story::add);
-        } else if (timing.isEmpty() && !windows.isEmpty()) {
+        }
+        if (hasLosses && timing.isEmpty() && !windows.isEmpty()) {
             story.add("the times of the lost operations do not single out a fault");
         }
         return story;
