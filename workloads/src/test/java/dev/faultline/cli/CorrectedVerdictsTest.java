@@ -3,12 +3,16 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code analyze} applies today's default checks to valid runs of release 0.3, whose histories are damaged here. */
 class CorrectedVerdictsTest {
@@ -32,6 +36,23 @@ class CorrectedVerdictsTest {
 
     private static int analyze(RunFolder run) {
         return Terminal.run("analyze", run.path().toString()).code();
+    }
+
+    /** These runs tested a service that stored no transfer, stopped all or most writes, or ignored idempotency keys. */
+    @ParameterizedTest
+    @CsvSource({
+        "boxoffice-bank/2026-12-29T05.31.56, unknown, nothing-tested",
+        "boxoffice-register/2026-12-29T05.27.23, unknown, outage-after-faults",
+        "boxoffice-register/2026-12-29T05.29.22, unknown, outage-after-faults",
+        "boxoffice-set/2026-12-29T05.30.24, invalid, violation"
+    })
+    void a_broken_service_that_passed_no_longer_does(String name, String verdict, String code) throws IOException {
+        StoredRelease.unpack("0.3-wrongly-valid", results);
+        RunFolder run = new RunFolder(results.resolve(name));
+        assertThat(Json.read(run.verdict(), VerdictRecord.class).verdict()).isEqualTo("valid");
+        assertThat(analyze(run)).isEqualTo(ExitCode.of(verdict));
+        assertThat(Json.read(run.verdict(), VerdictRecord.class).causes().get(0).code())
+                .isEqualTo(code);
     }
 
     @Test

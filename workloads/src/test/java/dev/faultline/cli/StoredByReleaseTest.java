@@ -42,7 +42,7 @@ class StoredByReleaseTest {
     Path results;
 
     @ParameterizedTest
-    @CsvSource({"0.1, 7", "0.2, 17", "0.3, 33"})
+    @CsvSource({"0.1, 7", "0.2, 17", "0.3, 35"})
     void every_run_is_judged_as_it_was(String release, int stored) throws IOException {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
         assertThat(runs).hasSize(stored);
