@@ -159,8 +159,10 @@ class ComposeIT {
                 "1s",
                 "--targets",
                 "one,leader",
+                "--rate",
+                "50",
                 "--time-limit",
-                "30",
+                "45",
                 "--seed",
                 "3");
 

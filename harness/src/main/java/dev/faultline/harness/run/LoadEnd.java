@@ -68,6 +68,11 @@ final class LoadEnd {
                 + " s more");
     }
 
+    /** When the load ends at the latest, as far as that is known now. */
+    Duration latest() {
+        return test.shape().timeLimit().multipliedBy(extension != null && extension.isGoingOn() ? 2 : 1);
+    }
+
     /** The workload's operations, from which the load must be made. */
     Generator operations() {
         return operations;

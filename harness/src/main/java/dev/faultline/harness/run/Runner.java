@@ -318,7 +318,7 @@ public final class Runner {
             checks.start(execution, scheduler);
             drill.start(field, scheduler.origin());
             monitor.start(folder, scheduler.origin());
-            tick(scheduler, interpreter, recorder, faults, false);
+            tick(scheduler, interpreter, recorder, faults, end, false);
             recorder.recordDueTimes(load::takeDue);
             if (driver == null) {
                 interpreter.run(end.run(load));
@@ -376,10 +376,11 @@ public final class Runner {
             Interpreter interpreter,
             HistoryRecorder recorder,
             FaultProcess faults,
+            LoadEnd end,
             boolean stopping) {
         progress.running(new Progress.Standing(
                 scheduler.nanos() / 1e9,
-                test.shape().timeLimit().toNanos() / 1e9,
+                end.latest().toNanos() / 1e9,
                 recorder.count(Outcome.OK),
                 recorder.count(Outcome.FAIL),
                 recorder.count(Outcome.INFO),
@@ -389,7 +390,8 @@ public final class Runner {
             faults.hurry();
             interpreter.stop(test.opTimeout().plus(GRACE));
         }
-        scheduler.at(scheduler.nanos() + TICK.toNanos(), () -> tick(scheduler, interpreter, recorder, faults, stop));
+        scheduler.at(
+                scheduler.nanos() + TICK.toNanos(), () -> tick(scheduler, interpreter, recorder, faults, end, stop));
     }
 
     private void tell(FaultsRecord faults) {

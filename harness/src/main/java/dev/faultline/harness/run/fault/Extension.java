@@ -76,6 +76,11 @@ public final class Extension {
         return extendedTo;
     }
 
+    /** Whether the load is past its time limit and still waits for a fault. */
+    public boolean isGoingOn() {
+        return extendedTo != null && !over;
+    }
+
     /** Whether the load must go on at this moment, which lies after the time limit. */
     public boolean needsLoad(long now) {
         boolean needed = !over
