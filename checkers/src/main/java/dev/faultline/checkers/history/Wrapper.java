@@ -57,7 +57,7 @@ final class Wrapper {
                 }
             }
         } catch (HistoryFormatException | ByteSource.Cut e) {
-            found = false; // what is wrong is told when it is read
+            found = false; // The reader reports the error later.
         } finally {
             parser.restart();
             if (found) {

@@ -39,7 +39,7 @@ public final class Extension {
     private boolean injecting;
     private boolean over;
 
-    /** @param announce is told the faults for which the load goes on, once */
+    /** @param announce receives the faults for which the load goes on, once */
     Extension(
             FaultPlan plan,
             Injector injector,

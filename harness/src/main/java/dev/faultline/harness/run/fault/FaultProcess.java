@@ -95,7 +95,7 @@ public final class FaultProcess {
     /**
      * The faults that follow those of {@link #operations} if a requested kind is missing.
      *
-     * @param announce is told the missing faults when the load goes on for them
+     * @param announce receives the missing faults when the load goes on for them
      */
     public Extension extension(Duration timeLimit, Consumer<List<String>> announce) {
         return new Extension(plan, injector, records, timeLimit, announce);
