@@ -1,6 +1,6 @@
 # Three Consul servers, tested through the HTTP API of their key-value store. Run ./build-image first.
 #   READS=stale  Each server answers from its own copy, so a partitioned server returns old values.
-# Consul's conditional write compares an index and not the value, so this client declares no cas.
+# Consul's conditional write compares the key's ModifyIndex, which a read of one key returns in a header.
 x-server: &server
   image: faultline/example-consul
   command: >-
@@ -17,5 +17,9 @@ x-faultline:
   data: /data
   client:
     register:
-      read: {request: "GET /v1/kv/faultline/{key}?raw&${READS:-consistent}", absent: 404}
+      read:
+        request: GET /v1/kv/faultline/{key}?raw&${READS:-consistent}
+        absent: 404
+        capture: {index: header X-Consul-Index}
       write: {request: "PUT /v1/kv/faultline/{key} {value}", ok: $$=true}
+      cas: {request: "PUT /v1/kv/faultline/{key}?cas={index} {value}", ok: $$=true, rejected: $$=false}

@@ -44,6 +44,7 @@ class SettingsSchemaTest {
             CLIENT + ", actions: {act: {@ type: fault, run: {@ local: ls}}}",
             CLIENT + ", backup: {@ take: ls, restore: ls}, monitoring: {@ scrape: 80}, guarantees: {@}",
             "client: {@ probe: {@ request: GET /}, unique-ids: {@ request: POST /}}",
+            "client: {login: {@ request: POST /, capture: {token: /token}}, probe: 'GET /{token}'}",
             "client: {set: {@ add: {@ request: 'PUT /{value}'}, read: {@ request: GET /}}}",
             "client: {register: {@ read: {@ request: 'GET /{key}', absent: 404},"
                     + " write: {@ request: 'PUT /{key}/{value}'},"

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Options;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A system whose clients receive the workload's operations directly and know how to perform them. Any workload that
@@ -29,6 +30,18 @@ public interface TakesOperations {
      * @throws IllegalArgumentException with a one-line message that begins with an option's name
      */
     default void requireSupported(String workload, Options options) {}
+
+    /**
+     * Checks on a system that is ready, before the load, that the run can give a meaningful verdict. It changes no data.
+     * By default it checks nothing.
+     *
+     * @return a warning for the user
+     * @throws IllegalArgumentException with a one-line message if the run should not begin
+     */
+    default Optional<String> checkBeforeLoad(String workload, Node node, Options options, Duration timeout)
+            throws InterruptedException {
+        return Optional.empty();
+    }
 
     /** Like {@link #client(Node, Options, Duration, Path)}, for clients that need the name of the workload. */
     default ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log)

@@ -24,6 +24,7 @@ final class Logins {
                     "(?i)(?:[\"']|\\\\n|(?:set|echo|sentinel) )(?:requirepass|masterauth|sentinel-pass) +" + WORD,
                     "(?i)(?:password|identified(?: with \\w+)? by)\\s+'([^'\\n]+)'",
                     "(?i)(?:password|\\bpwd)(?:\\\\?[\"'])?[ \\t]*[:=][ \\t]*(?:" + QUOTED + ")",
+                    "(?i)(?:secret|token|api[_-]?key|passwd|\"pass)\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.){1,500}+)\"",
                     "\\.auth\\([^,()]+,\\s*(?:" + QUOTED + ")")
             .map(Pattern::compile)
             .toList();

@@ -117,9 +117,12 @@ record TextValue(List<String> path, Setting setting, String written, String befo
         if (pair && parts.length == 2 && parts[0].matches("[\\w.-]+") && Secret.isName(parts[0])) {
             found.add(new Secret.Found(Secret.of(parts[0].replaceFirst("^-+", ""), parts[1]), parts[0].length() + 1));
         }
-        // A placeholder of the HTTP client, as in "Idempotency-Key: {id}", is not a secret.
-        found.removeIf(one ->
-                path.get(0).equals(ComposeFile.SECTION) && one.secret().value().matches("\\{[a-z]+}"));
+        if (path.get(0).equals(ComposeFile.SECTION)) {
+            // The HTTP client's placeholders, as in "Bearer {token}", and the places that it captures them from are no
+            // secrets.
+            boolean captured = path.size() > 2 && path.get(path.size() - 2).equals("capture");
+            found.removeIf(one -> captured || one.secret().value().matches("(?:[A-Za-z]+ |[\\w.-]+=)?\\{[a-z]+}"));
+        }
         return found;
     }
 }

@@ -41,6 +41,26 @@ class ComposeSecretsTest {
     }
 
     @Test
+    void the_credentials_of_an_http_login_are_masked_but_not_its_placeholders() throws IOException {
+        Origin origin = read("""
+                services: {db: {image: api}}
+                x-faultline:
+                  port: 1
+                  client:
+                    login:
+                      request: 'POST /login {"password": "written-0ut", "client_secret": "${CS}"}'
+                      capture: {token: /access_token}
+                    headers: {Authorization: "Bearer {token}", Cookie: "sid={token}"}
+                    probe: GET /
+                """, Map.of("CS", "from-the-shell"));
+
+        assertThat(origin.text())
+                .contains("/access_token", "Bearer {token}", "sid={token}")
+                .doesNotContain("written-0ut", "from-the-shell");
+        assertThat(origin.variables().values()).doesNotContainKey("CS");
+    }
+
+    @Test
     void every_variable_that_the_file_or_its_client_reads_is_recorded_and_no_other() throws IOException {
         write(".env", "TAG=7\nUNUSED=1\n");
         write("db.env", "MODE=${MODE}-x\n");

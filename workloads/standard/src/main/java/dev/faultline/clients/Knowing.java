@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Options;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /** Clients that take the operations of some workloads alone. */
@@ -24,6 +25,12 @@ record Knowing(TakesOperations clients, Set<String> workloads) implements TakesO
     @Override
     public void requireSupported(String workload, Options options) {
         clients.requireSupported(workload, options);
+    }
+
+    @Override
+    public Optional<String> checkBeforeLoad(String workload, Node node, Options options, Duration timeout)
+            throws InterruptedException {
+        return clients.checkBeforeLoad(workload, node, options, timeout);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The clients of a run, and what is asked of the system before they begin. */
@@ -21,6 +22,11 @@ public interface Connections {
      * @param givenUp whether nobody wants the run any more
      */
     void prepare(Node node, Clock clock, BooleanSupplier givenUp) throws Exception;
+
+    /** See {@link TakesOperations#checkBeforeLoad}. */
+    default Optional<String> checkBeforeLoad(Node node) throws InterruptedException {
+        return Optional.empty();
+    }
 
     /**
      * Whatever makes the first operations slower than those after them, ahead of the run.

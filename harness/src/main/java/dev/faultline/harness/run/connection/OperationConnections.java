@@ -13,6 +13,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Connects to a system whose own clients perform the workload's operations. */
@@ -37,6 +38,11 @@ record OperationConnections(Workload<?> workload, TakesOperations system, Option
                 }
             }
         }
+    }
+
+    @Override
+    public Optional<String> checkBeforeLoad(Node node) throws InterruptedException {
+        return system.checkBeforeLoad(workload.name(), node, options, PATIENCE);
     }
 
     /** There is no operation that every client knows and that changes nothing. */

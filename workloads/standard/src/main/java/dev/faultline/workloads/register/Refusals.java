@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Refusals {
     private static final Set<String> FUNCTIONS = Set.of("read", "write", "cas");
+
+    /** Chance does not explain this many refusals of a current version without one success between them. */
+    private static final int CONFLICTS_MAX = 5;
 
     /** The successful operations that saw or wrote a value: the one that ended first, and the one that began last. */
     private record Held(Operation first, Operation last) {
@@ -75,6 +79,11 @@ final class Refusals {
         if (wrong.isPresent()) {
             return new Finding(found.checker(), Verdict.invalid(wrong.get()), found.details());
         }
+        int conflicts = finalConflicts(history);
+        if (conflicts >= CONFLICTS_MAX) {
+            String cause = "the last " + conflicts + " compare-and-sets that sent the current version were all refused";
+            return new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), found.details());
+        }
         Map<String, Object> details = new LinkedHashMap<>(found.details());
         if (keys.stream().anyMatch(key -> key.sawCas)) {
             if (keys.stream().allMatch(key -> key.refused.isEmpty())) {
@@ -88,6 +97,22 @@ final class Refusals {
             }
         }
         return new Finding(found.checker(), found.verdict(), details);
+    }
+
+    /**
+     * How often a current version was refused after the last successful compare-and-set. A write that is not visible yet
+     * can cause such a refusal, so it is no violation. But mismatches count as answers, and would hide that none succeeds.
+     */
+    private static int finalConflicts(History history) {
+        int conflicts = 0;
+        for (Operation call : history.operations()) {
+            if (isCas(call) && call.isOk()) {
+                conflicts = 0;
+            } else if (Register.CURRENT_VERSION_REFUSED.equals(call.error())) {
+                conflicts++;
+            }
+        }
+        return conflicts;
     }
 
     /** Operations come in the order of their invocations. */

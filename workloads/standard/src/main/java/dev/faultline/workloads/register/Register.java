@@ -52,6 +52,10 @@ public final class Register implements Workload<Registers> {
     private static final Operation READ = new Operation("read", null);
     private static final String CAS = "cas";
     static final String MISMATCH = "it held another value";
+
+    /** The error of a compare-and-set by version that was refused although the version was the same before and after. */
+    static final String CURRENT_VERSION_REFUSED = "its current version was refused";
+
     private static final Option OPS_PER_KEY = Option.number(
             "ops-per-key", "the number of operations on one key before clients move to the next", 1500, 1);
     private static final String WITH_CAS = "whether clients use compare-and-set as well as reads and writes";

@@ -57,6 +57,15 @@ public record StartStage(RunContext run, List<Participant> participants) {
         String version = test.system().version(cluster.nodes().get(0));
         run.progress.step(
                 "system", test.system().name() + " " + version + " is ready on every node", run.millisSince(began));
+        checkClient(run.entry(cluster).get(0));
+    }
+
+    private void checkClient(Node node) {
+        try {
+            run.connections.checkBeforeLoad(node).ifPresent(run.progress::note);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The load ends at once.
+        }
     }
 
     private void prepare(Field field) {

@@ -58,6 +58,11 @@ public final class Results {
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 
+    /** These results and further remarks. */
+    Results and(List<Result> remarks) {
+        return new Results(Stream.concat(results.stream(), remarks.stream()).toList());
+    }
+
     public Judgement judgement() {
         return judgement;
     }

@@ -46,7 +46,7 @@ final class Connection implements AutoCloseable {
      */
     static final Duration IDLE_MAX = Duration.ofMillis(750);
 
-    private static final int BODY_BYTES_MAX = 64 << 20;
+    static final int BODY_BYTES_MAX = 64 << 20;
     private static final Http1Config LIMITS = Http1Config.custom()
             .setMaxLineLength(64 << 10)
             .setMaxHeaderCount(1_000)
@@ -170,7 +170,7 @@ final class Connection implements AutoCloseable {
     private Reply read(DefaultBHttpClientConnection http, Request request, ClassicHttpResponse response, long deadline)
             throws IOException, HttpException {
         if (!MessageSupport.canResponseHaveBody(request.method(), response)) {
-            return new Reply(response, "", true);
+            return new Reply(request, response, new byte[0], true);
         }
         http.receiveResponseEntity(response);
         HttpEntity entity = response.getEntity();
@@ -185,7 +185,7 @@ final class Connection implements AutoCloseable {
             http.setSocketTimeout(Timeout.ofMilliseconds(millisUntil(deadline)));
         }
         boolean delimited = entity.isChunked() || entity.getContentLength() >= 0;
-        return new Reply(response, body.toString(UTF_8), delimited);
+        return new Reply(request, response, body.toByteArray(), delimited);
     }
 
     private int millisUntil(long deadline) throws SocketTimeoutException {

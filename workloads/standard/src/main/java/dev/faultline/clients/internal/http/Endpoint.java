@@ -1,6 +1,11 @@
 package dev.faultline.clients.internal.http;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One declared operation: its request, and how to interpret the reply.
@@ -8,14 +13,54 @@ import java.util.Map;
  * @param prefix the path of the client's URL, which precedes the path of each request
  */
 record Endpoint(
-        Signature signature, String prefix, RequestTemplate template, Outcomes outcomes, Results results, Pages pages) {
+        Signature signature,
+        String prefix,
+        RequestTemplate template,
+        Outcomes outcomes,
+        Results results,
+        Pages pages,
+        Captures captures) {
 
-    /** @param shared the whole {@code client} setting */
-    static Endpoint of(Signature signature, Declared operation, Declared shared, String prefix) {
+    /**
+     * What all operations of a client share.
+     *
+     * @param all the whole {@code client} setting
+     * @param credentials the names of the values that the login captures
+     * @param expired the conditions under which they must be renewed
+     */
+    record Shared(Declared all, String prefix, Set<String> credentials, List<Condition> expired) {}
+
+    /** @param versions the names of the values that the workload's read captures, if this operation can use them */
+    static Endpoint of(Signature signature, Declared operation, Shared shared, Set<String> versions) {
         if (operation.isMapping()) {
             operation.allow(signature.keys());
         }
-        RequestTemplate template = RequestTemplate.of(operation, shared, signature.placeholders());
+        List<String> allowed = Stream.of(signature.placeholders(), shared.credentials(), versions)
+                .flatMap(Collection::stream)
+                .toList();
+        RequestTemplate template = RequestTemplate.of(operation, shared.all(), allowed);
+        requireComplete(signature, operation, template, versions.stream().anyMatch(template::uses));
+        boolean isLogin = signature.equals(Signature.OF_LOGIN);
+        boolean canExpire = !isLogin && shared.credentials().stream().anyMatch(template::uses);
+        return new Endpoint(
+                signature,
+                shared.prefix(),
+                template,
+                Outcomes.of(operation, isLogin ? operation : shared.all(), canExpire ? shared.expired() : List.of()),
+                Results.of(operation),
+                Pages.of(operation, template),
+                Captures.of(operation, isLogin ? Set.of() : shared.credentials()));
+    }
+
+    private static void requireComplete(
+            Signature signature, Declared operation, RequestTemplate template, boolean versioned) {
+        if (signature.function().equals("cas") && !versioned && !template.uses("old")) {
+            throw operation.wrong("the request must use {old}, or a version that the read captures");
+        }
+        boolean isWrite = signature.function().equals("write");
+        if (isWrite && !versioned && operation.get("rejected").isPresent()) {
+            throw operation.wrong("rejected applies only to a write that uses a version that the read captures");
+        }
         for (String placeholder : signature.required()) {
             if (!template.uses(placeholder)) {
                 throw operation.wrong("the request must use {" + placeholder + "}");
@@ -27,7 +72,8 @@ record Endpoint(
             throw operation.wrong("the request must use either {balances}, to open all accounts at once, or {account}"
                     + " and {balance}, to open one");
         }
-        if (signature.settings().contains("rejected")
+        if (!isWrite
+                && signature.settings().contains("rejected")
                 && operation.get("rejected").isEmpty()) {
             throw operation.wrong("rejected is missing: it says which reply means that "
                     + (signature.function().equals("cas") ? "the key held another value" : "funds are short")
@@ -40,18 +86,32 @@ record Endpoint(
             throw operation.wrong("absent is missing: it says which reply means that there is no value, as in"
                     + " absent: 404 or absent: /value=null");
         }
-        return new Endpoint(
-                signature,
-                prefix,
-                template,
-                Outcomes.of(operation, shared),
-                Results.of(operation),
-                Pages.of(operation, template));
     }
 
     Request request(Map<String, ?> values) {
         Request request = template.fill(values);
+        if (values.get(Pages.LINK) instanceof String link) {
+            return request.to(link);
+        }
         return prefix.isEmpty() ? request : request.to(prefix + request.target());
+    }
+
+    /**
+     * Throws if the outcome is unknown because of a gap in the declaration. A probe checks no data, so any reply to it
+     * that is not ok only counts as downtime.
+     */
+    void requireCovered(Sender.Sent sent) throws UnusableReply {
+        Reply reply = sent.reply();
+        if (sent.meaning() == Outcomes.Meaning.UNKNOWN && reply != null && !isProbe()) {
+            Optional<String> gap = outcomes.gap(reply, signature.hasResult());
+            if (gap.isPresent()) {
+                throw new UnusableReply(gap.get());
+            }
+        }
+    }
+
+    boolean isProbe() {
+        return signature.section().equals(Signature.PROBE);
     }
 
     boolean hasIdempotencyKey() {

@@ -1,11 +1,15 @@
 package dev.faultline.clients.internal.http;
 
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.http.Endpoint.Shared;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.ReplyLog;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,11 +46,19 @@ public final class HttpClients implements TakesOperations {
     /** By section and function. */
     private final Map<String, Map<String, Endpoint>> sections = new HashMap<>();
 
-    /** The elements that each run has added, for as long as the run holds its options. */
-    private final Map<Options, Set<Object>> added = Collections.synchronizedMap(new WeakHashMap<>());
+    /** Each run's state, for as long as the run holds its options. */
+    private final Map<Options, Run> runs = Collections.synchronizedMap(new WeakHashMap<>());
 
+    private final Optional<Endpoint> loginRequest;
     private final Function<Node, String> server;
     private final Login login;
+
+    /**
+     * What the processes of one run share.
+     *
+     * @param sessions by the name of the node
+     */
+    private record Run(AddedElements added, Map<String, Session> sessions) {}
 
     /**
      * Checks a declaration. Does not connect.
@@ -58,7 +71,7 @@ public final class HttpClients implements TakesOperations {
         Declared all = new Declared("", "", setting);
         List<String> workloads =
                 Signature.ALL.stream().map(Signature::section).distinct().toList();
-        List<String> keys = new ArrayList<>(List.of("url", "headers", "ok", "failed"));
+        List<String> keys = new ArrayList<>(List.of("url", "headers", "ok", "failed", Signature.LOGIN));
         keys.addAll(workloads);
         all.allow(keys);
         String scheme = login.tls().isPresent() ? "https://" : "http://";
@@ -68,6 +81,7 @@ public final class HttpClients implements TakesOperations {
             throw all.wrong("has TLS settings, so its URL must begin with https://");
         }
         if (login.authorization().isPresent()
+                && all.get(Signature.LOGIN).isEmpty()
                 && all.get("headers").map(Declared::entries).orElse(List.of()).stream()
                         .anyMatch(header -> header.name().equalsIgnoreCase("Authorization"))) {
             throw all.wrong("has a login in its URL or headers, and also a user, password or token; remove one");
@@ -77,12 +91,42 @@ public final class HttpClients implements TakesOperations {
         }
         server = servers.apply(parts.group(1) + parts.group(3));
         String prefix = Template.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
+        Shared shared = shared(all, prefix);
+        loginRequest = all.get(Signature.LOGIN).map(given -> Endpoint.of(Signature.OF_LOGIN, given, shared, Set.of()));
         for (String workload : workloads) {
-            all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, all, prefix)));
+            all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, shared)));
         }
         if (sections.isEmpty()) {
             throw all.wrong("declares no operation; add at least one of " + String.join(", ", workloads));
         }
+        loginRequest.ifPresent(request -> requireUsable(request, all.need(Signature.LOGIN)));
+    }
+
+    private static Shared shared(Declared all, String prefix) {
+        Optional<Declared> login = all.get(Signature.LOGIN);
+        return new Shared(
+                all,
+                prefix,
+                login.map(given -> Captures.of(given, Set.of()).names()).orElse(Set.of()),
+                login.flatMap(given -> given.get("expired"))
+                        .map(given -> given.each().stream()
+                                .map(one -> one.parse(Condition::of))
+                                .toList())
+                        .orElse(List.of(Condition.of("401"))));
+    }
+
+    private void requireUsable(Endpoint request, Declared declared) {
+        if (sections.values().stream().flatMap(all -> all.values().stream()).noneMatch(request.captures()::areUsedBy)) {
+            throw declared.wrong("no request uses a value that it captures, as with capture: {token: /access_token}"
+                    + " and headers: {Authorization: \"Bearer {token}\"}");
+        }
+        Map.of(Signature.USER, login.user(), Signature.PASSWORD, login.password())
+                .forEach((name, value) -> {
+                    if (request.template().uses(name) && value.isEmpty()) {
+                        throw declared.wrong("{" + name + "} needs the setting " + name + " next to client");
+                    }
+                });
+        login.password().ifPresent(password -> Secrets.add(Secret.of(Signature.PASSWORD, password)));
     }
 
     /** Whether the text is an HTTP or HTTPS URL, well-formed or not. */
@@ -128,20 +172,22 @@ public final class HttpClients implements TakesOperations {
         }
     }
 
-    private static Map<String, Endpoint> endpoints(Declared section, Declared all, String prefix) {
+    private static Map<String, Endpoint> endpoints(Declared section, Shared shared) {
         List<Signature> signatures = Signature.ALL.stream()
                 .filter(signature -> signature.section().equals(section.name()))
                 .toList();
         // The section of a workload with a single operation is that operation.
         if (signatures.size() == 1) {
-            return Map.of(signatures.get(0).function(), Endpoint.of(signatures.get(0), section, all, prefix));
+            return Map.of(signatures.get(0).function(), Endpoint.of(signatures.get(0), section, shared, Set.of()));
         }
         section.allow(signatures.stream().map(Signature::function).toList());
         Map<String, Endpoint> endpoints = new LinkedHashMap<>();
         for (Signature signature : signatures) {
             String function = signature.function();
             if (!function.equals("cas") || section.get(function).isPresent()) {
-                endpoints.put(function, Endpoint.of(signature, section.need(function), all, prefix));
+                Endpoint read = endpoints.get("read");
+                Set<String> versions = read == null ? Set.of() : read.captures().names();
+                endpoints.put(function, Endpoint.of(signature, section.need(function), shared, versions));
             }
         }
         return endpoints;
@@ -180,16 +226,32 @@ public final class HttpClients implements TakesOperations {
     }
 
     @Override
+    public Optional<String> checkBeforeLoad(String workload, Node node, Options options, Duration timeout)
+            throws InterruptedException {
+        try (HttpProcess process = process(workload, node, options, timeout, Path.of(""))) {
+            return new Preflight(workload, process).run();
+        }
+    }
+
+    @Override
     public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log) {
+        return process(workload, node, options, timeout, log);
+    }
+
+    private HttpProcess process(String workload, Node node, Options options, Duration timeout, Path log) {
         Clock clock = Clock.system();
-        Sender sender =
-                new Sender(new Connection(Server.of(URI.create(server.apply(node)), node, login), clock), clock);
-        return new HttpProcess(
-                endpoints(workload),
-                sender,
-                timeout,
-                resends(options),
-                added.computeIfAbsent(options, run -> ConcurrentHashMap.newKeySet()));
+        Run run = runs.computeIfAbsent(options, any -> new Run(new AddedElements(), new ConcurrentHashMap<>()));
+        Optional<Session> session = loginRequest.map(
+                request -> run.sessions().computeIfAbsent(node.name(), name -> new Session(request, login)));
+        Optional<String> authorization = session.isPresent() ? Optional.empty() : login.authorization();
+        Connection connection =
+                new Connection(Server.of(URI.create(server.apply(node)), node, login, authorization), clock);
+        Sender sender = new Sender(connection, clock, session, resends(options));
+        Map<String, Endpoint> endpoints = endpoints(workload);
+        Optional<VersionedWrites> versioned = Optional.ofNullable(endpoints.get("read"))
+                .filter(read -> !read.captures().names().isEmpty())
+                .map(read -> new VersionedWrites(read, sender));
+        return new HttpProcess(endpoints, sender, timeout, run.added(), versioned, new ReplyLog(log));
     }
 
     /** Without a workload, the client can only probe: {@code read} means something else in each of the others. */

@@ -5,6 +5,7 @@ import dev.faultline.clients.internal.http.Outcomes.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.ReplyLog;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import java.time.Duration;
@@ -16,34 +17,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Performs one process's operations as HTTP requests.
  *
  * @param endpoints the workload's operations, by function
- * @param resends whether a request with an idempotency key is sent again after an unknown outcome
- * @param added the elements that any process of the run has sent to a paged set, except in adds that failed
+ * @param added the elements that the processes of the run have sent to a set
+ * @param versioned present for a register whose read captures a version
  */
-record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration timeout, boolean resends, Set<Object> added)
+record HttpProcess(
+        Map<String, Endpoint> endpoints,
+        Sender sender,
+        Duration timeout,
+        AddedElements added,
+        Optional<VersionedWrites> versioned,
+        ReplyLog log)
         implements ClientProcess {
     private static final Keyword ATTEMPTS = Keyword.of("attempts");
 
     @Override
-    public Completion invoke(Invocation invocation) throws Exception {
+    public Completion invoke(Invocation invocation) throws InterruptedException {
+        Completion completion = complete(invocation);
+        List<Reply> replies = sender.takeReplies();
+        if (!replies.isEmpty() && !invocation.function().equals(Signature.PROBE)) {
+            log.add(invocation, replies.stream().map(Reply::exchange).collect(Collectors.joining(", then ")));
+        }
+        return completion;
+    }
+
+    /** Performs the operation, and leaves its replies with the sender. */
+    Completion complete(Invocation invocation) throws InterruptedException {
         Endpoint endpoint = endpoints.get(invocation.function());
         if (endpoint == null) {
             return Completion.fail(invocation.value(), "not sent: the client declares no " + invocation.function());
         }
         Map<String, Object> values = placeholders(endpoint, invocation);
-        if (addsToPages(invocation)) {
+        if (endpoint.signature().name().equals("set.add")) {
             Object element = Objects.requireNonNull(values.get("value"));
-            added.add(element);
+            added.sending(element);
             Completion completion = perform(endpoint, invocation, values);
-            if (completion.outcome() == Completion.Outcome.FAIL) {
-                added.remove(element);
-            }
+            added.completed(element, completion.outcome(), sender.clock().nanos());
             return completion;
         }
         if (!endpoint.template().uses("account")) {
@@ -60,21 +75,12 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
         return Completion.ok(invocation.value());
     }
 
-    private boolean addsToPages(Invocation invocation) {
-        Endpoint read = endpoints.get("read");
-        return invocation.function().equals("add")
-                && read != null
-                && read.pages().style() != Pages.Style.SINGLE;
-    }
-
     /** The operations' values are described in the manual's page on the client protocol. */
     private static Map<String, Object> placeholders(Endpoint endpoint, Invocation invocation) {
         Map<String, Object> values = new HashMap<>(Map.of("key", "0"));
-        if (endpoint.hasIdempotencyKey()) {
-            values.put(Signature.ID, invocation.id());
-        }
+        values.put(Signature.ID, invocation.id());
         if (endpoint.pages().style() != Pages.Style.SINGLE) {
-            values.putAll(Map.of(Pages.CURSOR, "", Pages.OFFSET, 0L));
+            values.putAll(endpoint.pages().start());
         }
         Object argument = invocation.value();
         if (argument instanceof List<?> keyed) {
@@ -91,15 +97,20 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
         return values;
     }
 
-    private Completion perform(Endpoint endpoint, Invocation invocation, Map<String, Object> values) throws Exception {
-        long deadline = sender.clock().nanos() + timeout.toNanos();
-        Request request = endpoint.request(values);
-        Sent sent =
-                resends && endpoint.hasIdempotencyKey() && endpoint.signature().changesData()
-                        ? sender.untilKnown(request, endpoint.outcomes(), deadline)
-                        : sender.once(request, endpoint.outcomes(), deadline);
+    /** When an operation that begins now times out, on the clock. */
+    long deadline() {
+        return sender.clock().nanos() + timeout.toNanos();
+    }
+
+    private Completion perform(Endpoint endpoint, Invocation invocation, Map<String, Object> values)
+            throws InterruptedException {
+        long deadline = deadline();
+        Sent sent = versioned.isPresent() && versioned.get().handles(endpoint)
+                ? versioned.get().send(endpoint, values, deadline)
+                : sender.send(endpoint, values, deadline);
         Object argument = invocation.value();
         try {
+            endpoint.requireCovered(sent);
             return switch (sent.meaning()) {
                 case OK ->
                     Completion.ok(
@@ -109,45 +120,42 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
                 case ABSENT -> Completion.ok(keyed(argument, absent(endpoint)));
                 case REJECTED ->
                     Completion.fail(argument, Objects.requireNonNull(Signature.REJECTIONS.get(invocation.function())));
-                case FAILED -> Completion.fail(argument, sent.error());
-                case UNKNOWN -> Completion.info(argument, unknown(endpoint, sent));
+                case FAILED, EXPIRED -> Completion.fail(argument, sent.error());
+                case UNKNOWN -> Completion.info(argument, sent.error());
             };
         } catch (MissingPage e) {
             return Completion.info(argument, String.valueOf(e.getMessage()));
         } catch (UnusableReply e) {
-            String name = endpoint.signature().section() + "." + invocation.function();
+            String name = endpoint.signature().name();
             return Completion.info(argument, TakesOperations.UNREAD_REPLY + name + ": " + e.getMessage());
         }
     }
 
-    /** The error of an unknown outcome. A probe checks no data, so any reply that is not ok only counts as downtime. */
-    private static String unknown(Endpoint endpoint, Sent sent) throws UnusableReply {
-        Reply reply = sent.reply();
-        if (reply != null && !endpoint.signature().section().equals(Signature.PROBE)) {
-            Optional<String> gap =
-                    endpoint.outcomes().gap(reply, endpoint.signature().hasResult());
-            if (gap.isPresent()) {
-                throw new UnusableReply(gap.get());
-            }
+    private Object result(Endpoint endpoint, Map<String, Object> values, Sent sent, long deadline)
+            throws UnusableReply, MissingPage, InterruptedException {
+        Reply reply = sent.whole();
+        if (versioned.isPresent()) {
+            return versioned.get().remember(values, reply);
         }
-        return sent.error();
-    }
-
-    private Object result(Endpoint endpoint, Map<String, Object> values, Sent sent, long deadline) throws Exception {
-        Reply reply = whole(sent);
         return switch (endpoint.signature().section()) {
-            case "set" ->
-                endpoint.pages().read(endpoint, values, reply, added, next -> page(endpoint, next, deadline)).stream()
-                        .sorted()
-                        .toList();
+            case "set" -> elements(endpoint, values, reply, deadline);
             case "bank" -> endpoint.results().balances(reply);
             case "unique-ids" -> endpoint.results().id(reply);
             default -> endpoint.results().number(reply);
         };
     }
 
-    private Reply page(Endpoint endpoint, Request request, long deadline) throws MissingPage {
-        Sent sent = sender.once(request, endpoint.outcomes(), deadline);
+    private List<Long> elements(Endpoint endpoint, Map<String, Object> values, Reply first, long deadline)
+            throws UnusableReply, MissingPage, InterruptedException {
+        Pages pages = endpoint.pages();
+        List<Long> all = pages.read(endpoint.results(), values, first, added, next -> page(endpoint, next, deadline));
+        pages.requireWhole(first, all, added, deadline - timeout.toNanos());
+        return all.stream().sorted().toList();
+    }
+
+    private Reply page(Endpoint endpoint, Map<String, Object> values, long deadline)
+            throws MissingPage, InterruptedException {
+        Sent sent = sender.send(endpoint, values, deadline);
         if (sent.meaning() != Meaning.OK) {
             boolean late = sender.clock().nanos() >= deadline;
             throw new MissingPage(
@@ -155,15 +163,7 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
                             ? "the pages did not end within --op-timeout; raise it, or request larger pages"
                             : "a page after the first failed: " + sent.error());
         }
-        return whole(sent);
-    }
-
-    private static Reply whole(Sent sent) throws MissingPage {
-        Reply reply = Objects.requireNonNull(sent.reply());
-        if (reply.isCut() && reply.hasBody()) {
-            throw new MissingPage(sent.error());
-        }
-        return reply;
+        return sent.whole();
     }
 
     private static @Nullable Object absent(Endpoint endpoint) {
@@ -192,6 +192,7 @@ record HttpProcess(Map<String, Endpoint> endpoints, Sender sender, Duration time
 
     @Override
     public void close() {
-        sender.connection().close();
+        sender.close();
+        log.flush();
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides what a reply means. The most specific condition that holds wins, except that a test of the body under {@code
- * absent} or {@code rejected} always wins over {@code ok}. The outcome is unknown if no condition holds, if two tie, or
+ * absent} or {@code rejected} always wins over {@code ok}, and one under {@code expired} over all others.
+ * The outcome is unknown if no condition holds, if two tie, or
  * if a test of the body that cannot be evaluated might have changed it.
  */
 record Outcomes(Map<Condition, Meaning> meanings) {
@@ -32,6 +33,8 @@ record Outcomes(Map<Condition, Meaning> meanings) {
         REJECTED,
         /** The request had no effect and never will. */
         FAILED,
+        /** The server refused the credentials from the login, so the request had no effect. */
+        EXPIRED,
         UNKNOWN;
 
         String setting() {
@@ -39,8 +42,11 @@ record Outcomes(Map<Condition, Meaning> meanings) {
         }
     }
 
-    /** @param shared the whole {@code client} setting, whose {@code ok} and {@code failed} are defaults */
-    static Outcomes of(Declared operation, Declared shared) {
+    /**
+     * @param shared the whole {@code client} setting, whose {@code ok} and {@code failed} are defaults
+     * @param expired the conditions under which the operation needs a new login
+     */
+    static Outcomes of(Declared operation, Declared shared, List<Condition> expired) {
         Map<Condition, Meaning> meanings = new LinkedHashMap<>();
         if (operation.get("ok").isEmpty() && shared.get("ok").isEmpty()) {
             OK_BY_DEFAULT.forEach(status -> meanings.put(Condition.of(status), Meaning.OK));
@@ -49,6 +55,7 @@ record Outcomes(Map<Condition, Meaning> meanings) {
         defaults.values().removeIf(meaning -> operation.get(meaning.setting()).isPresent());
         meanings.putAll(defaults);
         meanings.putAll(declared(operation));
+        expired.forEach(condition -> meanings.put(condition, Meaning.EXPIRED));
         if (!meanings.containsValue(Meaning.OK)) {
             throw operation.wrong("no reply would count as ok; set ok to a status such as 200");
         }
@@ -71,7 +78,7 @@ record Outcomes(Map<Condition, Meaning> meanings) {
     Meaning of(Reply reply) {
         Map<Condition, Meaning> best = best(reply);
         Set<Meaning> candidates = new HashSet<>(best.values());
-        if (best.keySet().stream().allMatch(condition -> condition.place().isEmpty())) {
+        if (best.keySet().stream().noneMatch(Condition::hasTests)) {
             candidates.addAll(undecided(reply).values());
         }
         return !best.isEmpty() && candidates.size() == 1 ? candidates.iterator().next() : Meaning.UNKNOWN;
@@ -91,8 +98,7 @@ record Outcomes(Map<Condition, Meaning> meanings) {
             return Optional.of("the conditions of "
                     + held.stream().map(Meaning::setting).collect(Collectors.joining(" and ")) + " hold for " + reply);
         }
-        boolean answer =
-                reply.status() / 100 == 2 || (reply.status() / 100 == 4 && !TRY_AGAIN.contains(reply.status()));
+        boolean answer = reply.status() / 100 != 3 && !isTransient(reply);
         // For a read, a missing body may also be how the server says that it has nothing.
         boolean interrupted = reply.isCut() && (reply.hasBody() || !hasResult);
         if (!answer || interrupted || (hasResult ? held.contains(Meaning.FAILED) : !held.contains(Meaning.OK))) {
@@ -105,16 +111,28 @@ record Outcomes(Map<Condition, Meaning> meanings) {
                                 + (reply.isComplete() ? "is not a JSON document: " : "may be truncated: ") + reply);
     }
 
+    /** Whether the status says that the server cannot answer now. */
+    static boolean isTransient(Reply reply) {
+        return reply.status() >= 500 || TRY_AGAIN.contains(reply.status());
+    }
+
     /** The conditions that hold and that no other one wins over. */
     private Map<Condition, Meaning> best(Reply reply) {
         Map<Condition, Meaning> held = tested(reply, Truth.TRUE);
         if (held.entrySet().stream()
-                .anyMatch(entry -> entry.getKey().place().isPresent()
+                .anyMatch(entry -> entry.getKey().hasTests() && entry.getValue() == Meaning.EXPIRED)) {
+            // The reply to a request that was not executed lacks the fields that other conditions test for absence.
+            held.values().removeIf(meaning -> meaning != Meaning.EXPIRED);
+        }
+        if (held.entrySet().stream()
+                .anyMatch(entry -> entry.getKey().hasTests()
                         && (entry.getValue() == Meaning.ABSENT || entry.getValue() == Meaning.REJECTED))) {
             held.values().removeIf(Meaning.OK::equals);
         }
         int most = held.keySet().stream().mapToInt(Condition::specificity).max().orElse(0);
         held.keySet().removeIf(condition -> condition.specificity() < most);
+        Set<Condition> rivals = Set.copyOf(held.keySet());
+        held.keySet().removeIf(condition -> rivals.stream().anyMatch(rival -> rival.narrows(condition)));
         return held;
     }
 

@@ -1,8 +1,11 @@
 package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +19,16 @@ import java.util.regex.Pattern;
  * page does and the last page is recognizably the last.
  *
  * @param place where a page has its cursor or the URL of the next page
+ * @param first the cursor or the number of the first page, if it is declared
  * @param last marks the last page, in addition to the usual sign of each style
  */
-record Pages(Style style, Selector place, List<Condition> last) {
+record Pages(Style style, Selector place, Optional<Object> first, List<Condition> last) {
     static final String CURSOR = "cursor";
     static final String OFFSET = "offset";
+    static final String PAGE = "page";
+
+    /** Among the values of placeholders, the path and query that replace those of the declared request. */
+    static final String LINK = "<link>";
 
     private static final Pattern NEXT_LINK = Pattern.compile(
             "(?i)<([^>]*)>[^<]*?;\\s*rel\\s*=\\s*(?:\"(?:[^\"]*\\s)?next(?:\\s[^\"]*)?\"|next(?![\\w-]))");
@@ -32,12 +40,13 @@ record Pages(Style style, Selector place, List<Condition> last) {
         LINK_HEADER,
         LINK_IN_BODY,
         CURSOR,
-        OFFSET
+        OFFSET,
+        PAGE
     }
 
     /** Sends the request for a page after the first, and returns its reply if that is ok. */
     interface Source {
-        Reply page(Request request) throws Exception;
+        Reply page(Map<String, Object> values) throws MissingPage, InterruptedException;
     }
 
     static Pages of(Declared operation, RequestTemplate request) {
@@ -51,16 +60,37 @@ record Pages(Style style, Selector place, List<Condition> last) {
             throw operation.wrong("pages with a cursor need both {cursor} in the request and the setting cursor, which"
                     + " says where a reply has the next cursor");
         }
-        if ((next.isPresent() ? 1 : 0) + (cursor.isPresent() ? 1 : 0) + (request.uses(OFFSET) ? 1 : 0) > 1) {
-            throw operation.wrong("use only one of next, cursor and {offset}");
+        List<Boolean> styles = List.of(next.isPresent(), cursor.isPresent(), request.uses(OFFSET), request.uses(PAGE));
+        if (Collections.frequency(styles, true) > 1) {
+            throw operation.wrong("use only one of next, cursor, {offset} and {page}");
         }
+        Optional<Object> first = operation.get("first").map(given -> first(given, request));
         if (next.isPresent()) {
             return next.get().text().equals("link")
-                    ? new Pages(Style.LINK_HEADER, Selector.WHOLE, last)
-                    : new Pages(Style.LINK_IN_BODY, next.get().parse(Selector::of), last);
+                    ? new Pages(Style.LINK_HEADER, Selector.WHOLE, first, last)
+                    : new Pages(Style.LINK_IN_BODY, next.get().parse(Selector::of), first, last);
         }
-        Style style = cursor.isPresent() ? Style.CURSOR : request.uses(OFFSET) ? Style.OFFSET : Style.SINGLE;
-        return new Pages(style, cursor.orElse(Selector.WHOLE), last);
+        Style counted = request.uses(OFFSET) ? Style.OFFSET : request.uses(PAGE) ? Style.PAGE : Style.SINGLE;
+        return new Pages(cursor.isPresent() ? Style.CURSOR : counted, cursor.orElse(Selector.WHOLE), first, last);
+    }
+
+    private static Object first(Declared given, RequestTemplate request) {
+        String text = given.value() == null ? "null" : given.text();
+        if (request.uses(PAGE)) {
+            if (!text.matches("[01]")) {
+                throw given.wrong("must be 0 or 1, the number of the first page");
+            }
+            return Long.valueOf(text);
+        }
+        if (!request.uses(CURSOR)) {
+            throw given.wrong("applies only to a request with {cursor} or {page}");
+        }
+        return text.equals("null") ? NullNode.getInstance() : text.equals("omit") ? Template.MISSING : text;
+    }
+
+    /** The placeholders of the first request. Pages count from 0, because a wrong 1 would skip a page unnoticed. */
+    Map<String, Object> start() {
+        return Map.of(CURSOR, first.orElse(""), OFFSET, 0L, PAGE, first.orElse(0L));
     }
 
     /**
@@ -71,38 +101,34 @@ record Pages(Style style, Selector place, List<Condition> last) {
      * read lacks can explain one repetition across pages, and any more show a duplicate.
      *
      * @param values the placeholders of the first request
-     * @param first the reply to that request
-     * @param added the elements whose add has taken effect or still may
+     * @param start the reply to that request
      */
-    List<Long> read(Endpoint endpoint, Map<String, Object> values, Reply first, Set<Object> added, Source source)
-            throws Exception {
+    List<Long> read(Results results, Map<String, Object> values, Reply start, AddedElements added, Source source)
+            throws UnusableReply, MissingPage, InterruptedException {
         Map<String, Object> position = new HashMap<>(values);
-        Request request = endpoint.request(position);
-        Set<Request> sent = new HashSet<>(Set.of(request));
+        Set<Map<String, Object>> sent = new HashSet<>(Set.of(Map.copyOf(position)));
         List<Long> all = new ArrayList<>();
         List<Long> unrepeated = new ArrayList<>();
         Set<Long> seen = new HashSet<>();
         List<Long> previous = List.of();
         boolean byPosition = true;
-        for (Reply reply = first; ; reply = source.page(request)) {
-            List<Long> page = endpoint.results().elements(reply);
+        for (Reply reply = start; ; reply = source.page(position)) {
+            List<Long> page = results.elements(reply);
             all.addAll(page);
             page.stream().filter(element -> !seen.contains(element)).forEach(unrepeated::add);
             seen.addAll(page);
             int repetitions = all.size() - unrepeated.size();
+            if (style == Style.PAGE && first.isEmpty() && sent.size() == 2 && 2 * repetitions > previous.size()) {
+                throw new UnusableReply(
+                        "the pages 0 and 1 have the same elements; if pages count from 1, set first: 1");
+            }
             if (isLast(reply, page)) {
                 return byPosition && canShift(repetitions, added, seen) ? unrepeated : all;
             }
-            if (style == Style.CURSOR || style == Style.OFFSET) {
-                position.put(OFFSET, (long) all.size());
-                position.put(CURSOR, style == Style.CURSOR ? pointer(reply) : "");
-                request = endpoint.request(position);
-            } else {
-                request = request.to(resolve(request.target(), pointer(reply)));
-            }
-            byPosition &= style == Style.OFFSET || isPosition(pointer(reply), sent.size(), all.size());
+            advance(position, reply, all.size());
+            byPosition &= isCounted() || isPosition(Reply.text(pointer(reply)), sent.size(), all.size());
             boolean stuck = !page.isEmpty() && page.equals(previous) && !canShift(repetitions, added, seen);
-            if (!sent.add(request) || stuck) {
+            if (!sent.add(Map.copyOf(position)) || stuck) {
                 throw new UnusableReply("the pages repeat: after " + unrepeated.size() + " elements, the server"
                         + " returned or pointed to a page that was already read");
             }
@@ -110,9 +136,39 @@ record Pages(Style style, Selector place, List<Condition> last) {
         }
     }
 
-    private static boolean canShift(int repetitions, Set<Object> added, Set<Long> seen) {
-        return repetitions == 0
-                || added.stream().filter(element -> !seen.contains(element)).count() >= repetitions;
+    private void advance(Map<String, Object> position, Reply reply, long elements) throws UnusableReply {
+        switch (style) {
+            case OFFSET -> position.put(OFFSET, elements);
+            case PAGE -> position.merge(PAGE, 1L, (number, one) -> (Long) number + 1);
+            case CURSOR -> position.put(CURSOR, pointer(reply));
+            default -> position.put(LINK, resolve(reply.request().target(), Reply.text(pointer(reply))));
+        }
+    }
+
+    /** Whether the client counts its position itself, until a page is empty. */
+    private boolean isCounted() {
+        return style == Style.OFFSET || style == Style.PAGE;
+    }
+
+    /**
+     * Throws if a read without pages lacks an acknowledged element, and its reply suggests that there are more pages.
+     *
+     * @param began when the read began, on the clock
+     */
+    void requireWhole(Reply reply, List<Long> elements, AddedElements added, long began) throws UnusableReply {
+        if (style != Style.SINGLE || !last.isEmpty()) {
+            return;
+        }
+        Optional<String> sign = MorePages.sign(reply.content(), elements.size());
+        if (sign.isPresent() && added.looksLostIn(new HashSet<>(elements), began)) {
+            throw new UnusableReply("the reply seems to be only the first page, since it lists " + elements.size()
+                    + " elements and has " + sign.get() + "; declare next, cursor, {offset} or {page}, or last: 200"
+                    + " if it is the whole set");
+        }
+    }
+
+    private static boolean canShift(int repetitions, AddedElements added, Set<Long> seen) {
+        return repetitions == 0 || added.missingFrom(seen) >= repetitions;
     }
 
     /** Whether a cursor or link has the number of the next page or element, counted from 0 or from 1. */
@@ -133,23 +189,26 @@ record Pages(Style style, Selector place, List<Condition> last) {
                     "the reply is only the first page; set next: link, or another way to the next page");
         }
         boolean ended = style == Style.SINGLE
-                || (style == Style.OFFSET ? page.isEmpty() : pointer(reply).isEmpty());
+                || (isCounted() ? page.isEmpty() : Reply.text(pointer(reply)).isEmpty());
         if (ended && !last.isEmpty()) {
             throw new UnusableReply("last: the pages ended, but the final one does not meet this condition: " + reply);
         }
         return ended;
     }
 
-    /** The cursor or the link that leads to the next page; empty on the last page. */
-    private String pointer(Reply reply) throws UnusableReply {
+    /** The cursor or the link that leads to the next page: a string, which is empty on the last page, or a structure. */
+    private JsonNode pointer(Reply reply) throws UnusableReply {
         if (style == Style.LINK_HEADER) {
-            return link(reply);
+            return new TextNode(link(reply));
         }
-        JsonNode found = place.find(reply.content())
-                .filter(node -> node.isNull() || node.isTextual() || node.isIntegralNumber())
+        JsonNode found = place.find(reply)
+                .filter(node -> node.isNull()
+                        || node.isTextual()
+                        || node.isIntegralNumber()
+                        || (style == Style.CURSOR && node.isContainerNode()))
                 .orElseThrow(() -> new UnusableReply("there is no cursor or link at " + place.text() + " in " + reply
                         + " (if the last page omits it, set last: no " + place.text() + ")"));
-        return found.isNull() ? "" : found.asText();
+        return found.isContainerNode() ? found : new TextNode(found.isNull() ? "" : found.asText());
     }
 
     private static String link(Reply reply) {

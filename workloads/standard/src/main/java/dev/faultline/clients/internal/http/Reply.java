@@ -1,5 +1,7 @@
 package dev.faultline.clients.internal.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -8,8 +10,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.harness.secret.Secrets;
+import java.io.EOFException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
@@ -18,26 +22,45 @@ import org.jspecify.annotations.Nullable;
 /** An HTTP response that has been read to its end. */
 final class Reply {
     private static final int EXCERPT_MAX = 120;
+
+    /** An excerpt is made from this many characters. Servers accept no header with a longer secret. */
+    private static final int MASKED_MAX = 16 << 10;
+
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cntrl}]+");
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .build();
 
+    private final Request request;
     private final HttpResponse head;
     private final String text;
     private final boolean delimited;
+    private final boolean encoded;
     private @Nullable JsonNode content;
     private boolean json;
 
     /**
      * @param head the status and the headers
      * @param delimited whether the server marked the end of the body other than by closing the connection
+     * @throws EOFException if the connection ended in the middle of a compressed body
      */
-    Reply(HttpResponse head, String text, boolean delimited) {
+    Reply(Request request, HttpResponse head, byte[] body, boolean delimited) throws EOFException {
+        this.request = request;
         this.head = head;
-        this.text = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        this.delimited = delimited;
+        String coding = String.join(",", header("content-encoding"));
+        boolean compressed = body.length > 0 && !coding.matches("(?i)identity|");
+        Optional<byte[]> plain = compressed ? ContentCoding.decode(coding, body, delimited) : Optional.of(body);
+        String decoded = new String(plain.orElse(body), UTF_8);
+        this.text = decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
+        this.encoded = plain.isEmpty();
+        // A compressed body marks its own end.
+        this.delimited = delimited || (compressed && !encoded);
+    }
+
+    Request request() {
+        return request;
     }
 
     int status() {
@@ -76,9 +99,9 @@ final class Reply {
         return delimited && !hasBody();
     }
 
-    /** Whether the body is compressed, although the request asked for no content coding. */
+    /** Whether the body has a content coding that could not be decoded. */
     boolean isEncoded() {
-        return hasBody() && header("content-encoding").stream().anyMatch(coding -> !coding.matches("(?i)identity|"));
+        return encoded;
     }
 
     /**
@@ -101,9 +124,39 @@ final class Reply {
         return ("HTTP " + status() + " " + body).strip();
     }
 
+    /** The request and this reply, for messages. */
+    String exchange() {
+        return request + " got " + this;
+    }
+
+    /** The status and the names of the fields and headers, without any value. */
+    String outline() {
+        List<String> headers = Stream.of(head.getHeaders())
+                .map(header -> header.getName().equalsIgnoreCase("set-cookie")
+                        ? "cookie " + header.getValue().replaceFirst("[^=]*$|=.*", "")
+                        : header.getName())
+                .toList();
+        List<String> fields = pointers("", content()).toList();
+        return "HTTP " + status() + " with the fields " + excerpt(fields) + " and the headers " + excerpt(headers);
+    }
+
+    private static Stream<String> pointers(String parent, JsonNode node) {
+        return node.propertyStream().flatMap(field -> {
+            String pointer = parent + "/" + field.getKey();
+            return field.getValue().isObject() ? pointers(pointer, field.getValue()) : Stream.of(pointer);
+        });
+    }
+
+    /** A string without its quotes, and anything else as JSON. */
+    static String text(JsonNode node) {
+        return node.isTextual() ? node.asText() : node.toString();
+    }
+
     /** Secrets are masked first, because a part of a secret would no longer be recognized. */
     static String excerpt(Object value) {
-        String line = Secrets.mask(value.toString()).strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+        String whole = value.toString();
+        String masked = Secrets.mask(whole.substring(0, Math.min(whole.length(), MASKED_MAX)));
+        String line = SPACE.matcher(masked.strip()).replaceAll(" ");
         return line.length() <= EXCERPT_MAX ? line : line.substring(0, EXCERPT_MAX) + "...";
     }
 

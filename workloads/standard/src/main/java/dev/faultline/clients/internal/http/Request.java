@@ -17,4 +17,10 @@ record Request(
     Request to(String otherTarget) {
         return new Request(method, otherTarget, headers, body);
     }
+
+    /** The request for messages, without its headers and secrets. */
+    @Override
+    public String toString() {
+        return method + " " + Reply.excerpt(target) + (body == null ? "" : " " + Reply.excerpt(body));
+    }
 }

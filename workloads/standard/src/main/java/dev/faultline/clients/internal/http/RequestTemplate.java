@@ -31,8 +31,10 @@ record RequestTemplate(
     private static final String TYPE = "Content-Type";
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    /** The request for the first page leaves out the cursor's query parameter, which a NUL character marks. */
-    private static final String EMPTY_PARAMETER = "(?<=[?&])[^=&]+=%00(&|$)";
+    private static final Pattern PARAMETER_WITH_GAP = Pattern.compile("(?<=[?&]|^)[^=&?]+=\\x00(?:&|$)");
+    private static final String MEMBER = "\"[^\"]*\"\\s*:\\s*(?:\\x00null|\"\\x00\")";
+    private static final Pattern MEMBER_WITH_GAP = Pattern.compile(",\\s*" + MEMBER);
+    private static final Pattern FIRST_MEMBER_WITH_GAP = Pattern.compile(MEMBER + "\\s*,?\\s*");
 
     private RequestTemplate(String method, Template target, Map<String, Template> headers, Optional<Template> body) {
         this(
@@ -127,22 +129,40 @@ record RequestTemplate(
         return placeholders.contains(placeholder);
     }
 
+    /** Leaves out each header, query parameter, form field and JSON member whose value is {@link Template#MISSING}. */
     Request fill(Map<String, ?> values) {
         Map<String, String> filled = new LinkedHashMap<>();
         headers.forEach((name, template) -> filled.put(name, template.fill(values)));
+        filled.values().removeIf(value -> value.contains(Template.GAP));
         return new Request(
                 method,
-                target(values),
+                withoutGaps(target, withoutEmptyCursor(values)),
                 filled,
-                body.map(template -> template.fill(values)).orElse(null));
+                body.map(template -> withoutGaps(template, values)).orElse(null));
     }
 
-    private String target(Map<String, ?> values) {
+    /** The first cursor is an empty string by default, which a URL leaves out. */
+    private static Map<String, ?> withoutEmptyCursor(Map<String, ?> values) {
         if (!"".equals(values.get(Pages.CURSOR))) {
-            return target.fill(values);
+            return values;
         }
-        Map<String, Object> marked = new LinkedHashMap<>(values);
-        marked.put(Pages.CURSOR, "\0");
-        return target.fill(marked).replaceAll(EMPTY_PARAMETER, "").replaceAll("[?&]$|%00", "");
+        Map<String, Object> without = new LinkedHashMap<>(values);
+        without.put(Pages.CURSOR, Template.MISSING);
+        return without;
+    }
+
+    private static String withoutGaps(Template template, Map<String, ?> values) {
+        String text = template.fill(values);
+        if (!text.contains(Template.GAP)) {
+            return text;
+        }
+        if (template.escapes().contains(Escape.URL)) {
+            text = PARAMETER_WITH_GAP.matcher(text).replaceAll("").replaceFirst("[?&]$", "");
+        } else {
+            text = FIRST_MEMBER_WITH_GAP
+                    .matcher(MEMBER_WITH_GAP.matcher(text).replaceAll(""))
+                    .replaceAll("");
+        }
+        return text.replace(Template.GAP, "");
     }
 }

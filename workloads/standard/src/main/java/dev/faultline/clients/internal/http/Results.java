@@ -35,6 +35,13 @@ record Results(Selector place, Optional<Selector> account, Optional<Selector> ba
     }
 
     private JsonNode result(Reply reply) throws UnusableReply {
+        if (!place.isInBody()) {
+            return place.find(reply)
+                    .orElseThrow(() -> new UnusableReply("result: there is no " + place.text() + " in " + reply));
+        }
+        if (reply.isEncoded()) {
+            throw new UnusableReply("result: the body is neither plain, gzip nor deflate: " + reply);
+        }
         if (!reply.isComplete()) {
             throw new UnusableReply("the reply may be truncated: it has no Content-Length, is not chunked, and is not"
                     + " a whole JSON object or array: " + reply);

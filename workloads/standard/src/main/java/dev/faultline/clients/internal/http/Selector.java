@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A place in a JSON document: a JSON Pointer (RFC 6901), or a JSONPath (RFC 9535) of names, indexes and wildcards.
+ * A place in a reply: {@code header NAME}, {@code cookie NAME}, or in a JSON body a JSON Pointer (RFC 6901) or a JSONPath
+ * (RFC 9535) of names, indexes and wildcards.
  *
  * <p>JSONPath normally skips whatever does not match, so a misspelled name gives an empty list, which looks like an
  * empty set. Here every step must match for every item, or the selector finds nothing at all.
@@ -19,14 +20,18 @@ import java.util.stream.Stream;
 record Selector(String text, List<Step> steps) {
     static final Selector WHOLE = new Selector("$", List.of());
 
+    private static final Pattern IN_HEAD = Pattern.compile("(header|cookie)\\s+([\\w!#$%&'*+.^`|~-]+)");
     private static final Pattern PATH_STEP = Pattern.compile(
             "\\.([\\p{L}\\w-]+)|\\['([^'\\\\]*)']|\\[\"([^\"\\\\]*)\"]|\\[(-?\\d{1,9})]|\\.\\*|\\[\\*]");
 
     /** A member's name or an array index; empty for the wildcard. */
     record Step(Optional<String> name) {}
 
-    /** @throws IllegalArgumentException if the text is neither a pointer nor a supported path */
+    /** @throws IllegalArgumentException if the text has none of these forms */
     static Selector of(String text) {
+        if (IN_HEAD.matcher(text).matches()) {
+            return new Selector(text, List.of());
+        }
         if (text.startsWith("/")) {
             return new Selector(
                     text,
@@ -45,10 +50,31 @@ record Selector(String text, List<Step> steps) {
             end = step.end();
         }
         if (!text.startsWith("$") || end < text.length()) {
-            throw new IllegalArgumentException("\"" + text + "\" must be a JSON Pointer such as /data/0/id, or a"
-                    + " JSONPath of names, indexes and * such as $.items[*].id");
+            throw new IllegalArgumentException("\"" + text + "\" must be a JSON Pointer such as /data/0/id, a"
+                    + " JSONPath of names, indexes and * such as $.items[*].id, header NAME or cookie NAME");
         }
         return new Selector(text, List.copyOf(steps));
+    }
+
+    boolean isInBody() {
+        return text.startsWith("/") || text.startsWith("$");
+    }
+
+    /** A header has no types, so one that looks like a whole number becomes one. */
+    Optional<JsonNode> find(Reply reply) {
+        if (isInBody()) {
+            return find(reply.content());
+        }
+        String name = text.replaceFirst("\\w+\\s+", "");
+        Stream<String> values = text.startsWith("header")
+                ? reply.header(name).stream()
+                : reply.header("set-cookie").stream()
+                        .filter(cookie -> cookie.startsWith(name + "="))
+                        .map(cookie -> cookie.substring(name.length() + 1).replaceFirst(";.*", ""));
+        return values.reduce((earlier, later) -> later)
+                .map(value -> value.matches("0|[1-9]\\d{0,17}")
+                        ? JsonNodeFactory.instance.numberNode(Long.parseLong(value))
+                        : JsonNodeFactory.instance.textNode(value));
     }
 
     /** The value at this place. A path with wildcards gives one flat array. */

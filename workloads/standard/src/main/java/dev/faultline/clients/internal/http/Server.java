@@ -16,8 +16,12 @@ import javax.net.ssl.SSLSocketFactory;
  */
 record Server(URI url, Optional<SSLSocketFactory> sockets, Map<String, String> headers) {
 
-    /** Servers compare the header {@code Host} with the name in the handshake, so both name the service. */
-    static Server of(URI url, Node node, Login login) {
+    /**
+     * Servers compare the header {@code Host} with the name in the handshake, so both name the service.
+     *
+     * @param authorization the value of that header in every request
+     */
+    static Server of(URI url, Node node, Login login, Optional<String> authorization) {
         Map<String, String> headers = new HashMap<>();
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();
         headers.put(
@@ -27,7 +31,7 @@ record Server(URI url, Optional<SSLSocketFactory> sockets, Map<String, String> h
                         .filter(name -> !name.contains(":"))
                         .map(name -> name + port)
                         .orElse(url.getRawAuthority()));
-        login.authorization().ifPresent(value -> headers.put("Authorization", value));
+        authorization.ifPresent(value -> headers.put("Authorization", value));
         return new Server(url, login.tls().map(tls -> tls.sockets(node)), headers);
     }
 }

@@ -16,14 +16,20 @@ import java.util.stream.Stream;
 record Signature(String section, String function, List<String> required, List<String> optional, List<String> settings) {
     static final String ID = "id";
     static final String PROBE = "probe";
+    static final String LOGIN = "login";
+    static final String USER = "user";
+    static final String PASSWORD = "password";
+
+    /** The login is declared like an operation, but belongs to no workload. */
+    static final Signature OF_LOGIN = of(LOGIN, LOGIN, "", "user password", "capture expired");
 
     static final List<Signature> ALL = List.of(
             of(PROBE, PROBE, "", "", ""),
             of("set", "add", "value", "", ""),
-            of("set", "read", "", "cursor offset", "result absent next cursor last"),
-            of("register", "read", "key", "", "result absent"),
-            of("register", "write", "key value", "", ""),
-            of("register", "cas", "key old value", "", "rejected"),
+            of("set", "read", "", "cursor offset page", "result absent next cursor first last"),
+            of("register", "read", "key", "", "result absent capture"),
+            of("register", "write", "key value", "", "rejected"),
+            of("register", "cas", "key value", "old", "rejected"),
             of("counter", "add", "key", "value", ""),
             of("counter", "read", "key", "", "result absent"),
             of("bank", "open", "", "balances account balance", ""),
@@ -37,6 +43,9 @@ record Signature(String section, String function, List<String> required, List<St
     static final Map<String, String> REJECTIONS =
             Map.of("cas", "it held another value", "transfer", "the balance would be negative");
 
+    /** The error by which the workload {@code register} recognizes a rejection that no change of the key explains. */
+    static final String CURRENT_VERSION_REFUSED = "its current version was refused";
+
     private static Signature of(String section, String function, String required, String optional, String settings) {
         return new Signature(section, function, words(required), words(optional), words(settings));
     }
@@ -47,6 +56,16 @@ record Signature(String section, String function, List<String> required, List<St
 
     static String sectionOf(String workload) {
         return workload.equals("set-full") ? "set" : workload;
+    }
+
+    static boolean isPlaceholder(String name) {
+        return Stream.concat(ALL.stream(), Stream.of(OF_LOGIN))
+                .anyMatch(signature -> signature.placeholders().contains(name));
+    }
+
+    /** Its name in messages. */
+    String name() {
+        return section + "." + function;
     }
 
     List<String> placeholders() {

@@ -3,6 +3,9 @@ package dev.faultline.clients.internal.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,12 +16,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text with placeholders such as {@code {value}}. Each value is escaped for the place where it is filled in.
+ * A text with placeholders such as {@code {value}}. Each value is escaped for the place where it is filled in. A
+ * backslash before the brace makes a placeholder plain text.
  *
  * @param literals the text before each placeholder, and the text after the last one
  */
 record Template(List<String> literals, List<String> names, List<Escape> escapes) {
     static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
+
+    /** The value of a placeholder that has none, such as the version of a key that does not exist yet. */
+    static final Object MISSING = MissingNode.getInstance();
+
+    /** Marks the place of a missing value in a filled text, until {@link RequestTemplate} removes what surrounds it. */
+    static final String GAP = "\0";
 
     /** Characters that a request line cannot contain. */
     private static final Pattern ILLEGAL_IN_URL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%\\[\\]-]+");
@@ -34,7 +44,12 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
         TEXT;
 
         String apply(Object value) {
-            String text = value instanceof Map ? Reply.json(value) : value.toString();
+            if (value.equals(MISSING) || (value instanceof NullNode && this != JSON)) {
+                return this == JSON ? GAP + "null" : GAP;
+            }
+            String text = value instanceof JsonNode node
+                    ? Reply.text(node)
+                    : value instanceof Map ? Reply.json(value) : value.toString();
             return switch (this) {
                 case URL -> URLEncoder.encode(text, UTF_8).replace("+", "%20");
                 case HEADER -> inHeader(text);
@@ -63,17 +78,24 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
         List<String> literals = new ArrayList<>();
         List<String> names = new ArrayList<>();
         List<Escape> escapes = new ArrayList<>();
+        StringBuilder literal = new StringBuilder();
         int end = 0;
         for (Matcher found = PLACEHOLDER.matcher(text); found.find(); end = found.end()) {
+            literal.append(text, end, found.start());
+            if (endsWithEscape(literal)) {
+                literal.replace(literal.length() - 1, literal.length(), found.group());
+                continue;
+            }
             if (!allowed.contains(found.group(1))) {
                 throw new IllegalArgumentException("there is no placeholder " + found.group() + " here (allowed: {"
-                        + String.join("}, {", allowed) + "})");
+                        + String.join("}, {", allowed) + "}); to send the braces, write \\" + found.group());
             }
-            literals.add(text.substring(end, found.start()));
+            literals.add(literal.toString());
+            literal.setLength(0);
             names.add(found.group(1));
             escapes.add(escape == Escape.JSON && isQuoted(text, found.start()) ? Escape.JSON_STRING : escape);
         }
-        literals.add(text.substring(end));
+        literals.add(literal + text.substring(end));
         if (escape == Escape.URL) {
             literals.replaceAll(Template::legalInUrl);
         } else if (escape == Escape.HEADER) {
@@ -82,9 +104,18 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
         return new Template(List.copyOf(literals), List.copyOf(names), List.copyOf(escapes));
     }
 
+    /** Two backslashes are an escape of JSON. */
+    private static boolean endsWithEscape(CharSequence text) {
+        int start = text.length();
+        while (start > 0 && text.charAt(start - 1) == '\\') {
+            start--;
+        }
+        return (text.length() - start) % 2 == 1;
+    }
+
     /** Percent-encodes a form field's name or value, except for its placeholders. */
     static String formField(String text) {
-        return Escape.URL.apply(text).replaceAll("%7B([a-z]+)%7D", "{$1}");
+        return Escape.URL.apply(text).replaceAll("%5C(%7B[a-z]+%7D)", "\\\\$1").replaceAll("%7B([a-z]+)%7D", "{$1}");
     }
 
     private static boolean isQuoted(String json, int position) {

@@ -262,7 +262,7 @@ class HttpClientsTest {
         String head = "HTTP/1.1 200 OK\r\n\r\n";
         Map<String, ?> field = Map.of("rejected", "/swapped=false");
 
-        assertThat(outcome("cas", field, head + "\uFEFF{\"swapped\":false}" + CLOSE))
+        assertThat(outcome("cas", field, head + "\u00EF\u00BB\u00BF{\"swapped\":false}" + CLOSE))
                 .isEqualTo("fail");
         assertThat(outcome("cas", field, reply(204, ""))).isEqualTo("ok");
         assertThat(outcome("cas", Map.of("rejected", "$=false"), head + "false" + CLOSE))

@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -14,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 
-/** A server on the loopback that records every request and answers with prepared bytes, in order. */
+/** A server on the loopback that records every request and answers with prepared bytes, one for each character. */
 final class ScriptedServer implements AutoCloseable {
     /** At the end of a reply, or in its place, this closes the connection without warning. */
     static final String CLOSE = "<close>";
@@ -68,7 +69,7 @@ final class ScriptedServer implements AutoCloseable {
             }
             requests.add(request.toString());
             String reply = replies.isEmpty() ? CLOSE : replies.remove();
-            socket.getOutputStream().write(reply.replace(CLOSE, "").getBytes(UTF_8));
+            socket.getOutputStream().write(reply.replace(CLOSE, "").getBytes(ISO_8859_1));
             if (reply.endsWith(CLOSE)) {
                 return;
             }

@@ -1,0 +1,104 @@
+package dev.faultline.harness.client.internal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.store.RunFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replies that one process of a declared client got, one line for each operation. A history has only the client's
+ * interpretation of a reply, so a verdict quotes these lines. No verdict depends on them.
+ */
+public final class ReplyLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplyLog.class);
+    private static final String SUFFIX = "-replies.log";
+    private static final String SEPARATOR = ": ";
+    private static final int PENDING_MAX = 8 << 10;
+
+    private final Path clientLog;
+    private final StringBuilder pending = new StringBuilder();
+
+    /** @param clientLog the file that the lines are stored next to; an empty path discards them */
+    public ReplyLog(Path clientLog) {
+        this.clientLog = clientLog;
+    }
+
+    /** @param replies one line, without secrets */
+    public void add(Invocation invocation, String replies) {
+        pending.append(key(Long.toString(invocation.process()), invocation.nanos()) + SEPARATOR + replies + "\n");
+        if (pending.length() > PENDING_MAX) {
+            flush();
+        }
+    }
+
+    private static String key(String process, long invokedAt) {
+        return "process " + process + " at " + invokedAt;
+    }
+
+    /** Appends whole lines, because a process that hangs shares the file with its successor. */
+    public void flush() {
+        Path directory = clientLog.getParent();
+        try {
+            if (directory != null && !pending.isEmpty()) {
+                String name = String.valueOf(clientLog.getFileName()).replaceFirst("\\.log$", "") + SUFFIX;
+                Path file = Files.createDirectories(directory).resolve(name);
+                Files.write(
+                        file, pending.toString().getBytes(UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            }
+        } catch (IOException e) {
+            LOG.warn("the replies cannot be stored in {}", directory, e);
+        }
+        pending.setLength(0);
+    }
+
+    /** Whether the clients of this run logged replies. */
+    public static boolean exists(RunFolder run) {
+        return !files(run).isEmpty();
+    }
+
+    /** The logged replies to those of the operations that have any. */
+    public static Map<Operation, String> read(RunFolder run, Collection<Operation> operations) {
+        Map<String, Operation> wanted = operations.stream()
+                .collect(Collectors.toMap(
+                        one -> key(one.process().toString(), one.invokedAt()), one -> one, (one, same) -> one));
+        Map<Operation, String> replies = new HashMap<>();
+        for (Path file : files(run)) {
+            // A file that ends in the middle of a character is not valid UTF-8.
+            try (Stream<String> lines = Files.lines(file, ISO_8859_1)) {
+                lines.map(line -> line.split(SEPARATOR, 2))
+                        .filter(parts -> parts.length == 2 && wanted.containsKey(parts[0]))
+                        .forEach(parts -> replies.put(
+                                Objects.requireNonNull(wanted.get(parts[0])),
+                                new String(parts[1].getBytes(ISO_8859_1), UTF_8)));
+            } catch (IOException | UncheckedIOException e) {
+                LOG.warn("{} cannot be read", file, e);
+            }
+        }
+        return replies;
+    }
+
+    private static List<Path> files(RunFolder run) {
+        try (Stream<Path> all =
+                Files.list(Objects.requireNonNull(run.clientLog(0).getParent()))) {
+            return all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+        } catch (IOException e) {
+            return List.of(); // Most runs have no logs of clients.
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.harness.client.internal.ReplyLog;
+import dev.faultline.harness.run.judge.TerminalText;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Cited;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remarks that help to distinguish a mistake in a declared client from a bug in the system. They change no verdict,
+ * because both can produce the same history.
+ */
+final class DeclarationHints {
+    private static final int QUOTES_MAX = 4;
+    private static final Set<String> READS = Set.of("read", "dequeue");
+    private static final Set<Integer> PAGE_SIZES = Set.of(10, 15, 20, 25, 30, 50, 100, 200, 250, 500, 1000, 10_000);
+
+    private DeclarationHints() {}
+
+    /** @param explained the verdict, with the counterexample that it shows */
+    static List<Result> of(StoredRun run, VerdictRecord explained) {
+        if (run.ofWorkload().verdict() instanceof Valid || !ReplyLog.exists(run.folder())) {
+            return List.of();
+        }
+        History history = run.history();
+        List<Operation> reads = successes(history, true);
+        int writes = successes(history, false).size();
+        List<String> remarks = new ArrayList<>();
+        List<Operation> quoted = new ArrayList<>();
+        explained.violations().stream().limit(1).forEach(first -> quoted.addAll(involved(first, history)));
+        if (writes > 0 && !reads.isEmpty() && run.earlier().operations().isEmpty()) {
+            if (neverChange(reads)) {
+                remarks.add("no written value was ever read back: either the client's declaration is wrong (it reads"
+                        + " from another place than it writes to, or takes an error for ok or absent), or the server"
+                        + " does not store what it acknowledges");
+                if (quoted.isEmpty()) {
+                    quoted.addAll(List.of(successes(history, false).get(0), reads.get(reads.size() - 1)));
+                }
+            } else if (run.ofWorkload().verdict() instanceof Invalid) {
+                pageSize(reads, writes).ifPresent(remarks::add);
+            }
+        }
+        Map<Operation, String> replies = ReplyLog.read(run.folder(), quoted);
+        quoted.stream()
+                .filter(replies::containsKey)
+                .map(one -> "the " + one.function() + " of process " + one.process() + ": " + replies.get(one))
+                .forEach(remarks::add);
+        return remarks.stream()
+                .<Result>map(sentence -> new Result.Remark(TerminalText.line(sentence)))
+                .toList();
+    }
+
+    private static List<Operation> successes(History history, boolean reading) {
+        return history.judged().stream()
+                .filter(operation -> operation.isOk() && READS.contains(operation.function()) == reading)
+                .toList();
+    }
+
+    /** Whether all reads found nothing, or the same balances. */
+    private static boolean neverChange(List<Operation> reads) {
+        Object first = result(reads.get(0));
+        boolean initial = first == null || first.equals(0L) || first.equals(List.of()) || first instanceof Map;
+        return initial && reads.stream().allMatch(read -> Objects.equals(result(read), first));
+    }
+
+    private static @Nullable Object result(Operation read) {
+        return read.argument() instanceof List ? read.withoutKey().result() : read.result();
+    }
+
+    private static Optional<String> pageSize(List<Operation> reads, int writes) {
+        List<Integer> sizes = reads.stream()
+                .map(read -> result(read) instanceof Collection<?> elements ? elements.size() : 0)
+                .toList();
+        int last = sizes.get(sizes.size() - 1);
+        return PAGE_SIZES.contains(last) && writes > last && sizes.stream().allMatch(size -> size <= last)
+                ? Optional.of("no read returned more than " + last + " elements, which is a usual page size: if the API"
+                        + " has pages, declare next, cursor, {offset} or {page} in the client's read")
+                : Optional.empty();
+    }
+
+    /** The operation that went wrong, and the others of the counterexample. Of a long list of losses, both ends. */
+    private static List<Operation> involved(Violation violation, History history) {
+        Set<Long> indexes = new LinkedHashSet<>(violation.core());
+        indexes.add(violation.culprit());
+        violation.cited().stream().map(Cited::invocation).forEach(indexes::add);
+        List<Operation> all = history.operations().stream()
+                .filter(one -> indexes.contains(history.event(one.invokedRank()).index())
+                        || (one.isOk() && history.event(one.completedRank()).index() == violation.culprit()))
+                .toList();
+        return all.size() <= QUOTES_MAX
+                ? all
+                : Stream.concat(all.stream().limit(QUOTES_MAX / 2), all.stream().skip(all.size() - QUOTES_MAX / 2))
+                        .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The values that later requests take from a reply, by the names of their placeholders. */
+record Captures(Map<String, Selector> places) {
+    static final String SETTING = "capture";
+
+    /** @param taken the names of placeholders that other operations capture */
+    static Captures of(Declared operation, Collection<String> taken) {
+        Map<String, Selector> places = new LinkedHashMap<>();
+        for (Declared one : operation.get(SETTING).map(Declared::entries).orElse(List.of())) {
+            if (!one.name().matches("[a-z]+")) {
+                throw one.wrong("the name of a placeholder can have only the letters a to z");
+            }
+            if (taken.contains(one.name()) || Signature.isPlaceholder(one.name())) {
+                throw one.wrong("there already is a placeholder {" + one.name() + "}; choose another name");
+            }
+            places.put(one.name(), one.parse(Selector::of));
+        }
+        return new Captures(places);
+    }
+
+    Set<String> names() {
+        return places.keySet();
+    }
+
+    boolean areUsedBy(Endpoint endpoint) {
+        return names().stream().anyMatch(endpoint.template()::uses);
+    }
+
+    /** The message of the exception does not quote the reply, which may have credentials at another place. */
+    Map<String, Object> from(Reply reply) throws UnusableReply {
+        Map<String, Object> values = new HashMap<>();
+        for (Map.Entry<String, Selector> place : places.entrySet()) {
+            JsonNode value = place.getValue()
+                    .find(reply)
+                    .filter(found -> !found.isNull() && !Reply.text(found).isEmpty())
+                    .filter(found -> !place.getValue().isInBody() || (reply.isComplete() && !reply.isEncoded()))
+                    .orElseThrow(() -> new UnusableReply(SETTING + "." + place.getKey() + ": there is nothing at "
+                            + place.getValue().text() + " in " + reply.outline()));
+            values.put(place.getKey(), value);
+        }
+        return values;
+    }
+
+    /** The values for a request that has no reply to take them from. */
+    Map<String, Object> missing() {
+        Map<String, Object> values = new HashMap<>();
+        names().forEach(name -> values.put(name, Template.MISSING));
+        return values;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.Sender.Sent;
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The credentials from the declared login on one node. All processes of that node share them, because a login is often
+ * slow or limited in rate. Nodes do not share them, because each may keep its own sessions.
+ */
+final class Session {
+    private final Endpoint endpoint;
+    private final Login login;
+    private final Lock loggingIn = new ReentrantLock();
+
+    /** Empty before the first login, and after the credentials have expired. */
+    private final AtomicReference<Map<String, Object>> current = new AtomicReference<>(Map.of());
+
+    Session(Endpoint endpoint, Login login) {
+        this.endpoint = endpoint;
+        this.login = login;
+    }
+
+    boolean isNeededBy(Endpoint operation) {
+        return endpoint.captures().areUsedBy(operation);
+    }
+
+    /**
+     * The captured values of the login. Logs in if there are none.
+     *
+     * @throws DefiniteFailure if the server did not answer the login
+     * @throws UnusableReply if it refused the login, or its reply lacks a value
+     */
+    Map<String, Object> credentials(Sender sender, long deadline)
+            throws DefiniteFailure, UnusableReply, InterruptedException {
+        Map<String, Object> known = current.get();
+        if (!known.isEmpty()) {
+            return known;
+        }
+        if (!loggingIn.tryLock(deadline - sender.clock().nanos(), TimeUnit.NANOSECONDS)) {
+            throw new DefiniteFailure("no reply in the time that --op-timeout allows");
+        }
+        try {
+            known = current.get();
+            if (known.isEmpty()) {
+                known = logIn(sender, deadline);
+                current.set(known);
+            }
+            return known;
+        } finally {
+            loggingIn.unlock();
+        }
+    }
+
+    /** Forgets these credentials, unless another process has already replaced them. */
+    void expire(Map<String, Object> credentials) {
+        current.compareAndSet(credentials, Map.of());
+    }
+
+    private Map<String, Object> logIn(Sender sender, long deadline) throws DefiniteFailure, UnusableReply {
+        Request request = request(sender.clock().nanos());
+        Sent sent = sender.exchange(request, endpoint.outcomes(), deadline);
+        if (sent.reply() == null) {
+            throw new DefiniteFailure(sent.error());
+        }
+        Reply reply = Objects.requireNonNull(sent.reply());
+        String line = request.method() + " " + request.target().replaceFirst("\\?.*", "");
+        // Any reply but an error may hold credentials that are not masked yet.
+        String exchange = line + " got " + (reply.status() >= 400 ? reply : reply.outline());
+        if (sent.meaning() == Meaning.FAILED || Outcomes.isTransient(reply) || (reply.isCut() && reply.hasBody())) {
+            throw new DefiniteFailure(exchange);
+        }
+        if (sent.meaning() != Meaning.OK) {
+            throw new UnusableReply(exchange);
+        }
+        Map<String, Object> credentials = endpoint.captures().from(reply);
+        credentials.forEach((name, value) -> {
+            String text = Reply.text((JsonNode) value);
+            Secrets.add(new Secret(name, text, text.length() >= Secret.LENGTH_MIN));
+            // A server may repeat the token without its scheme, such as Bearer.
+            Secrets.add(Secret.of(name, text.replaceFirst("^[A-Za-z]+ +", "")));
+        });
+        return credentials;
+    }
+
+    /** The settings user, password and token go into a header, unless the request has placeholders for them. */
+    private Request request(long nanos) {
+        Map<String, Object> values = endpoint.captures().missing();
+        values.put(Signature.ID, new Invocation(nanos, 0, -2, Signature.LOGIN, null).id());
+        login.user().ifPresent(user -> values.put(Signature.USER, user));
+        login.password().ifPresent(password -> values.put(Signature.PASSWORD, password));
+        Request request = endpoint.request(values);
+        if (endpoint.template().uses(Signature.USER) || endpoint.template().uses(Signature.PASSWORD)) {
+            return request;
+        }
+        Map<String, String> headers = new HashMap<>(request.headers());
+        login.authorization().ifPresent(value -> headers.putIfAbsent("Authorization", value));
+        return new Request(request.method(), request.target(), headers, request.body());
+    }
+}

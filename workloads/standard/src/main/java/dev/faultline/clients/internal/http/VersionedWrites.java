@@ -1,0 +1,125 @@
+package dev.faultline.clients.internal.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.Sender.Sent;
+import dev.faultline.harness.client.TakesOperations;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs one process's writes and compare-and-sets of a register whose API compares versions instead of values. The
+ * version is what the register's read captures, such as an ETag.
+ *
+ * <p>A compare-and-set sends only a version that was read together with the expected value. If the server accepts it,
+ * the key still held that value. A rejection proves less, since a version can change while the value stays. So the
+ * operation counts as a mismatch only if a read within it returns another value. Reads and rejected writes have no
+ * effect, so the outcome is unknown only if that of the last write is.
+ *
+ * <p>If the process's last read returned the expected value, the first attempt uses the version from that read, however
+ * old it is. A fresh version is almost always current, and would rarely reveal a server that ignores versions.
+ */
+final class VersionedWrites {
+    /** Each conflict means that another write succeeded, so a correct server rarely causes this many. */
+    private static final int ATTEMPTS_MAX = 20;
+
+    private final Endpoint read;
+    private final Sender sender;
+    private @Nullable Seen lastRead;
+
+    /** What a read returned. The value of an absent key is null. */
+    private record Seen(@Nullable Object key, @Nullable Long value, Map<String, Object> version) {}
+
+    /** A read within the operation had no result, so the operation ends without an effect. */
+    private static final class NoVersion extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NoVersion(String message) {
+            super(message);
+        }
+    }
+
+    VersionedWrites(Endpoint read, Sender sender) {
+        this.read = read;
+        this.sender = sender;
+    }
+
+    boolean handles(Endpoint write) {
+        return read.captures().areUsedBy(write);
+    }
+
+    /** Returns the value of a read operation, and remembers its version. */
+    long remember(Map<String, Object> values, Reply reply) throws UnusableReply {
+        long value = read.results().number(reply);
+        lastRead = new Seen(values.get("key"), value, read.captures().from(reply));
+        return value;
+    }
+
+    /** A rejected result means that the key held another value than {@code old}. */
+    Sent send(Endpoint write, Map<String, Object> values, long deadline) throws InterruptedException {
+        Object expected = values.get("old");
+        try {
+            Seen seen = lastRead;
+            if (seen == null
+                    || expected == null
+                    || !expected.equals(seen.value)
+                    || !Objects.equals(values.get("key"), seen.key)) {
+                seen = read(values, "read", deadline);
+            }
+            for (int attempt = 1; expected == null || expected.equals(seen.value); attempt++) {
+                Map<String, Object> versioned = forStep(values, "write " + attempt);
+                versioned.putAll(seen.version);
+                Sent sent = sender.send(write, versioned, deadline);
+                if (sent.meaning() != Meaning.REJECTED) {
+                    return sent;
+                }
+                if (attempt == ATTEMPTS_MAX) {
+                    return Sent.failed("not applied, " + attempt + " versions were rejected: " + sent.error());
+                }
+                Seen refused = seen;
+                seen = read(values, "read " + attempt, deadline);
+                if (expected != null && seen.equals(refused)) {
+                    // Waiting for the version to change would turn every such refusal into a plausible mismatch.
+                    return Sent.failed(Signature.CURRENT_VERSION_REFUSED);
+                }
+            }
+            return new Sent(Meaning.REJECTED, null, "", 1);
+        } catch (NoVersion e) {
+            return Sent.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Seen read(Map<String, Object> values, String step, long deadline) throws NoVersion, InterruptedException {
+        Object key = values.get("key");
+        Sent sent = sender.send(read, forStep(values, step), deadline);
+        try {
+            if (sent.meaning() == Meaning.ABSENT) {
+                return new Seen(key, null, read.captures().missing());
+            }
+            if (sent.meaning() != Meaning.OK) {
+                read.requireCovered(sent);
+                throw new NoVersion("not applied, the read of the version failed: " + sent.error());
+            }
+            Reply reply = sent.whole();
+            return new Seen(key, read.results().number(reply), read.captures().from(reply));
+        } catch (MissingPage e) {
+            throw new NoVersion("not applied, the read of the version failed: " + e.getMessage());
+        } catch (UnusableReply e) {
+            throw new NoVersion(TakesOperations.UNREAD_REPLY + read.signature().name() + ": " + e.getMessage());
+        }
+    }
+
+    /** Each step has its own {@code {id}}, or a server would answer it with its stored reply to the step before. */
+    private static Map<String, Object> forStep(Map<String, Object> values, String step) {
+        Map<String, Object> own = new HashMap<>(values);
+        own.computeIfPresent(
+                Signature.ID,
+                (name, id) ->
+                        UUID.nameUUIDFromBytes((id + step).getBytes(UTF_8)).toString());
+        return own;
+    }
+}
