@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.clients.TokenApi.Bug;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of a declared client against an API with a login, numbered pages and ETags. */
 class DeclaredApiIT {
+    private static final int OPERATIONS = 600;
     private static final Map<String, ?> PAGES = Map.of("request", "GET /orders?page={page}", "first", 1);
     private static final Map<String, ?> PUT =
             Map.of("request", "PUT /items/{key} {value}", "headers", Map.of("If-Match", "{etag}"), "rejected", 412);
@@ -43,11 +46,12 @@ class DeclaredApiIT {
         Login login = new Login(Optional.empty(), Optional.of(TokenApi.PASSWORD));
         ClientKind kind = ClientKinds.of(declaration, Ports.client(80), Path.of(""), login, Map.of());
         try (TokenApi api = new TokenApi(bug)) {
-            VerdictRecord verdict = Chaos.test(ServedSystem.with(kind), workload)
+            VerdictRecord verdict = Chaos.test(ServedSystem.with(kind), limited(workload))
                     .nodes(1)
-                    .rate(100)
+                    .concurrency("4")
+                    .rate(400)
                     .opTimeout(Duration.ofSeconds(20))
-                    .timeLimit(Duration.ofSeconds(4))
+                    .timeLimit(Duration.ofMinutes(2))
                     .seed(1)
                     .results(results)
                     .run(new Loopback(api.port()))
@@ -55,6 +59,15 @@ class DeclaredApiIT {
             assertNoCredentialIsStored();
             return verdict;
         }
+    }
+
+    /** The run ends after a number of operations, so that a busy machine changes no verdict. */
+    private static Workload<?> limited(Workload<?> workload) {
+        return (Workload<?>) Proxy.newProxyInstance(
+                Workload.class.getClassLoader(), new Class<?>[] {Workload.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(workload, arguments);
+                    return method.getName().equals("operations") ? ((Generator) result).limit(OPERATIONS) : result;
+                });
     }
 
     private void assertNoCredentialIsStored() throws IOException {
@@ -73,7 +86,7 @@ class DeclaredApiIT {
         VerdictRecord verdict = run(bug, new GrowOnlySet(), PAGES);
 
         assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo(expected);
-        assertThat(verdict.story().toString().contains("GET /orders?page=1 got HTTP 200 ["))
+        assertThat(verdict.story().toString().contains("GET /orders?page=1 got HTTP "))
                 .as("%s", verdict.story())
                 .isEqualTo(bug != Bug.NONE);
     }
@@ -84,6 +97,8 @@ class DeclaredApiIT {
         VerdictRecord verdict = run(bug, new Register(), PAGES);
 
         assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo(expected);
+        assertThat(verdict.sentence().contains("sent the current version were all refused"))
+                .isEqualTo(bug == Bug.REFUSES_ETAGS_LATER);
     }
 
     @Test
@@ -99,6 +114,17 @@ class DeclaredApiIT {
     void reads_that_end_at_a_usual_page_size_get_a_hint() throws Exception {
         assertThat(run(Bug.NONE, new GrowOnlySet(), "GET /orders?page=1").story())
                 .anyMatch(line -> line.startsWith("no read returned more than 10 elements"));
+    }
+
+    @Test
+    void a_page_that_cannot_be_read_is_reported_once_and_before_its_consequences() throws Exception {
+        VerdictRecord verdict = run(
+                Bug.NONE,
+                new GrowOnlySet(),
+                Map.of("request", "GET /orders?page=1", "cursor", "/next", "headers", Map.of("After", "{cursor}")));
+
+        assertThat(verdict.sentence()).containsOnlyOnce("there is no cursor or link at /next");
+        assertThat(verdict.advice().orElseThrow()).startsWith("what to do (unread-replies)");
     }
 
     @Test

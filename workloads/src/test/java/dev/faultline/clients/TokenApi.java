@@ -20,7 +20,7 @@ final class TokenApi implements AutoCloseable {
     static final String PASSWORD = "passw0rd-of-the-api";
     static final String TOKEN = "t0ken-of-the-api-";
 
-    private static final int USES_OF_TOKEN = 15;
+    private static final int USES_OF_TOKEN = 40;
     private static final int PAGE = 10;
 
     enum Bug {
@@ -51,6 +51,8 @@ final class TokenApi implements AutoCloseable {
             Answer answer =
                     answer(exchange, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
             byte[] body = answer.body().toString().getBytes(UTF_8);
+            // On a connection that stays open, each body would wait 40 ms for the acknowledgement of its headers.
+            exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(answer.status(), body.length);
             exchange.getResponseBody().write(body);
             exchange.close();

@@ -8,6 +8,7 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.harness.client.TakesOperations;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why a function never succeeded. The cause is often a mistake in the client, which its error describes. */
 public final class FirstErrors {
@@ -35,6 +36,13 @@ public final class FirstErrors {
         StringBuilder cause = new StringBuilder(unknown.cause());
         errors.forEach((function, error) -> cause.append(" (first error of " + function + ": " + line(error) + ")"));
         return new Finding(stats.checker(), new Unknown(cause.toString()), stats.details());
+    }
+
+    /** An error for a verdict's sentence. The verdict quotes a reply that does not fit the client only once, elsewhere. */
+    public static String brief(@Nullable Object error) {
+        return String.valueOf(error).startsWith(TakesOperations.UNREAD_REPLY)
+                ? "a reply that does not fit the client"
+                : String.valueOf(error);
     }
 
     private static String line(String error) {

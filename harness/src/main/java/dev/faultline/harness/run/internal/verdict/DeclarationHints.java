@@ -11,13 +11,13 @@ import dev.faultline.harness.store.VerdictRecord.Cited;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,18 +92,23 @@ final class DeclarationHints {
                 : Optional.empty();
     }
 
-    /** The operation that went wrong, and the others of the counterexample. Of a long list of losses, both ends. */
-    private static List<Operation> involved(Violation violation, History history) {
-        Set<Long> indexes = new LinkedHashSet<>(violation.core());
-        indexes.add(violation.culprit());
+    /** The operations of a short counterexample. Of a long one, the one that went wrong and the first of each other kind. */
+    private static Collection<Operation> involved(Violation violation, History history) {
+        Set<Long> indexes = new HashSet<>(violation.core());
         violation.cited().stream().map(Cited::invocation).forEach(indexes::add);
-        List<Operation> all = history.operations().stream()
-                .filter(one -> indexes.contains(history.event(one.invokedRank()).index())
-                        || (one.isOk() && history.event(one.completedRank()).index() == violation.culprit()))
-                .toList();
-        return all.size() <= QUOTES_MAX
-                ? all
-                : Stream.concat(all.stream().limit(QUOTES_MAX / 2), all.stream().skip(all.size() - QUOTES_MAX / 2))
-                        .toList();
+        List<Operation> all = new ArrayList<>();
+        Map<String, Operation> byFunction = new LinkedHashMap<>();
+        for (Operation one : history.operations()) {
+            long invocation = history.event(one.invokedRank()).index();
+            if (invocation == violation.culprit()
+                    || (one.isOk() && history.event(one.completedRank()).index() == violation.culprit())) {
+                all.add(one);
+                byFunction.put(one.function(), one);
+            } else if (indexes.contains(invocation)) {
+                all.add(one);
+                byFunction.putIfAbsent(one.function(), one);
+            }
+        }
+        return all.size() <= QUOTES_MAX ? all : byFunction.values();
     }
 }

@@ -16,6 +16,7 @@ import dev.faultline.harness.run.judge.VerdictRecords;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,9 @@ public final class Results {
             }
         }
         circumstances().forEach(circumstance -> causes.add(reason(circumstance.cause(), circumstance.sentence())));
+        // Replies that the client cannot read also look like an outage or like missing reads, so their remedy comes
+        // first.
+        causes.sort(Comparator.comparing(cause -> !cause.code().equals(Cause.UNREAD_REPLIES.code())));
         return causes;
     }
 

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.run.judge.FirstErrors;
 import dev.faultline.harness.store.FaultsRecord;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +27,7 @@ final class UnexplainedErrors {
                 .toList();
         return unread.stream()
                 .findFirst()
-                .map(first -> unread.size() + " replies could not be checked; declare what they mean with"
-                        + " result, absent or failed. The first: " + first.error());
+                .map(first -> unread.size() + " replies could not be checked. The first: " + first.error());
     }
 
     /**
@@ -65,7 +65,7 @@ final class UnexplainedErrors {
                         "no operation succeeded in the last %.1f s of the run, although no fault was active; the last"
                                 + " one ended with: %s",
                         nanos / 1e9,
-                        last.error()));
+                        FirstErrors.brief(last.error())));
     }
 
     /** A remark for a run that ended too soon after its last heal to show an outage or the end of one. */

@@ -90,11 +90,16 @@ record Preflight(String workload, HttpProcess process) {
     }
 
     private static String describe(Endpoint read, String problem, Reply reply) {
-        boolean idInBody =
-                read.template().body().stream().anyMatch(body -> body.names().contains(Signature.ID));
-        return read.signature().name() + ": " + problem + "; "
-                + (problem.contains(reply.toString()) ? "the request was " + reply.request() : reply.exchange())
-                + (idInBody ? "; Faultline replaced {id} with a UUID, so write \\{id} if you mean these braces" : "");
+        List<String> inBody = read.template().body().map(Template::names).orElse(List.of());
+        String message = read.signature().name() + ": " + problem + "; "
+                + (problem.contains(reply.toString()) ? "the request was " + reply.request() : reply.exchange());
+        if (inBody.contains(Signature.ID)) {
+            message += "; Faultline replaced {id} with a UUID, so write \\{id} if you mean these braces";
+        }
+        if (inBody.contains(Pages.CURSOR) && read.pages().first().isEmpty()) {
+            message += "; the first cursor is an empty string, unless you set first: null or first: omit";
+        }
+        return message;
     }
 
     /** The workload {@code set} reads only after its adds, so its declaration need not cover a set without elements. */

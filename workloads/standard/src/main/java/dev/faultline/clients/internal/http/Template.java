@@ -88,7 +88,9 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
             }
             if (!allowed.contains(found.group(1))) {
                 throw new IllegalArgumentException("there is no placeholder " + found.group() + " here (allowed: {"
-                        + String.join("}, {", allowed) + "}); to send the braces, write \\" + found.group());
+                        + String.join("}, {", allowed)
+                        + "}); define it with capture in the login or a register's read, or to send"
+                        + " the braces, write \\" + found.group());
             }
             literals.add(literal.toString());
             literal.setLength(0);
