@@ -98,6 +98,7 @@ final class Runs {
         }
         Console console = new Console(System.out, false);
         console.line(Telling.headline(test, provider.name()));
+        test.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
         TestExecutor executor = TestExecutor.in(results, test, provider, console, false);
         executor.withoutWindow();
         RunFolder folder = executor.folder();

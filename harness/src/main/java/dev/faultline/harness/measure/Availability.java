@@ -7,15 +7,20 @@ import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.Uptime;
+import dev.faultline.harness.store.internal.LatencySummary;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Measures availability and latency over a whole run, with every operation weighted by its client's time. */
 final class Availability {
     private Availability() {}
 
-    static AvailabilityFigures of(CallTable calls, ClientTime time, Conditions conditions, ByTime<Window> faults) {
+    static AvailabilityFigures of(
+            CallTable calls, ClientTime time, Conditions conditions, ByTime<Window> faults, Set<Double> percentiles) {
         Map<String, Latencies> parts = new TreeMap<>();
+        Map<String, Waits> waits = new TreeMap<>();
+        long pace = Waits.pace(calls, time);
         Map<String, Uptime> levels = new TreeMap<>();
         time.load().forEach(call -> {
             boolean inside = faults.during(calls.invokedAt(call), calls.completedAt(call))
@@ -27,6 +32,8 @@ final class Availability {
                 inside ? MetricsRecord.INSIDE_FAULTS : MetricsRecord.OUTSIDE_FAULTS
             }) {
                 parts.computeIfAbsent(part, any -> new Latencies()).add(time.waited(call), time.weight(call) + 1);
+                waits.computeIfAbsent(part, any -> new Waits(calls, time, pace, conditions.isOpenLoop()))
+                        .add(call);
             }
             String level = conditions.level().apply(calls.operation(call));
             if (level != null) {
@@ -40,11 +47,14 @@ final class Availability {
                 .orElse(CallTable.NEVER);
         Map<String, Map<String, Double>> millis = new TreeMap<>();
         parts.forEach((part, latencies) -> millis.put(part, latencies.row()));
+        Map<String, LatencySummary> summaries = new TreeMap<>();
+        waits.forEach((part, some) -> summaries.put(part, some.summary(percentiles)));
         return new AvailabilityFigures(
                 conditions.slowAfter().toNanos() / 1e9,
                 time.uptime(),
                 millis,
                 levels,
-                Outage.before(calls, firstFault));
+                Outage.before(calls, firstFault),
+                summaries);
     }
 }

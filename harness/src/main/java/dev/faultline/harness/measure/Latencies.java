@@ -16,13 +16,21 @@ final class Latencies {
         count++;
     }
 
+    double millisAt(double percentile) {
+        return histogram.getValueAtPercentile(percentile) / 1e6;
+    }
+
+    double meanMillis() {
+        return histogram.getMean() / 1e6;
+    }
+
     /** In milliseconds; empty when nothing was added. */
     Map<String, Double> row() {
         Map<String, Double> row = new LinkedHashMap<>();
         if (count > 0) {
             row.put("count", (double) count);
             for (double percentile : new double[] {50, 90, 99, 99.9}) {
-                row.put("p" + percentile, histogram.getValueAtPercentile(percentile) / 1e6);
+                row.put("p" + percentile, millisAt(percentile));
             }
             row.put("max", histogram.getMaxValue() / 1e6);
         }

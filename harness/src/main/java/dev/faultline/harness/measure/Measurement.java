@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaders who was seen to lead
  * @param models what held on the sides of partitions
  * @param losses what the checker knows of acknowledged mutations; null where it knows nothing, and registers are asked
+ * @param percentiles of the latency, to measure besides the usual ones
  */
 public record Measurement(
         Set<String> reads,
@@ -47,10 +48,23 @@ public record Measurement(
         boolean linearizable,
         Leaders leaders,
         SideModel models,
-        @Nullable Losses losses) {
+        @Nullable Losses losses,
+        Set<Double> percentiles) {
     public Measurement {
         reads = Set.copyOf(reads);
         answers = Set.copyOf(answers);
+        percentiles = Set.copyOf(percentiles);
+    }
+
+    /** Measures only the usual percentiles. */
+    public Measurement(
+            Set<String> reads,
+            Set<String> answers,
+            boolean linearizable,
+            Leaders leaders,
+            SideModel models,
+            @Nullable Losses losses) {
+        this(reads, answers, linearizable, leaders, models, losses, Set.of());
     }
 
     /** Measures a history that comes without its test. */
@@ -97,7 +111,7 @@ public record Measurement(
                 List.of(),
                 List.of(),
                 null,
-                Availability.of(calls, time, conditions, inForce),
+                Availability.of(calls, time, conditions, inForce, percentiles),
                 new Goodput(history, calls, sent, conditions, sentTime.end())
                         .addTo(Delivery.of(sent, sentTime, conditions, Episode.of(faults.faults()), figures), faults),
                 List.copyOf(local));

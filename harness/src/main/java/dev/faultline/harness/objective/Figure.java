@@ -7,8 +7,8 @@ import dev.faultline.harness.objective.figure.RecoveryTimes;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.ServiceLevels;
 import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.Metric;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,7 +16,7 @@ import java.util.function.Function;
  * A metric that an objective can bound. If a run has one value per fault or per side, every value must be within the
  * bound.
  */
-public enum Figure {
+public enum Figure implements Metric {
     RECOVERY("recovery", Unit.DURATION, "per fault: time until the last gap in service ends", RecoveryTimes::recovery),
     RTO("rto", Unit.DURATION, "recovery, plus the outage while no majority was left", RecoveryTimes::rto),
     AFTER_HEAL(
@@ -113,7 +113,7 @@ public enum Figure {
         this.measure = measure;
     }
 
-    /** Its name in objectives. */
+    @Override
     public String word() {
         return word;
     }
@@ -123,22 +123,19 @@ public enum Figure {
         return meaning;
     }
 
+    @Override
     public Unit unit() {
         return unit;
     }
 
-    Measured of(RunFigures run) {
+    @Override
+    public Measured of(RunFigures run) {
         return measure.apply(run);
     }
 
-    /** The run's worst value, marked as a lower bound if a part of the run was not measured. */
+    @Override
     public Optional<Measured.Sample> worst(RunFigures run) {
-        Measured measured = of(run);
-        double sign = unit == Unit.PERCENT || unit == Unit.RATE ? -1 : 1;
-        return measured.samples().stream()
-                .max(Comparator.comparingDouble(sample -> sign * sample.value()))
-                .map(worst -> new Measured.Sample(
-                        worst.value(), worst.atLeast() || !measured.gaps().isEmpty(), worst.told()));
+        return of(run).worst(unit);
     }
 
     /** The metric with this {@link #word}. */

@@ -4,17 +4,22 @@ import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.Measured.Sample;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
 import dev.faultline.harness.store.MetricsRecord;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +30,7 @@ public final class Objective {
     private static final Pattern FORM = Pattern.compile("([^<>=\\s]*)\\s*(<=|>=|<|>|[<>=]*)\\s*(.*)");
 
     private final Measure measure;
-    private final @Nullable Figure figure;
+    private final @Nullable Metric metric;
     private final Unit unit;
     private final Comparison comparison;
     private final double bound;
@@ -36,18 +41,18 @@ public final class Objective {
         Measured of(RunFigures run, Function<AlertObjective, Measured> alerts);
     }
 
-    private Objective(Measure measure, @Nullable Figure figure, Comparison comparison, double bound, String text) {
+    private Objective(Measure measure, @Nullable Metric metric, Comparison comparison, double bound, String text) {
         this.measure = measure;
-        this.figure = figure;
-        this.unit = figure == null ? Unit.DURATION : figure.unit();
+        this.metric = metric;
+        this.unit = metric == null ? Unit.DURATION : metric.unit();
         this.comparison = comparison;
         this.bound = bound;
         this.text = text;
     }
 
     /**
-     * Reads {@code recovery<10s}: a {@link Figure}, one of {@code < <= > >=}, a bound in the figure's unit. The
-     * objectives on alerts read {@code alert:kill=InstanceDown<10s} and {@code silent-after<=5s}.
+     * Reads {@code recovery<10s}: a {@link Figure} or a latency such as {@code p95}, one of {@code < <= > >=}, and a
+     * bound in the metric's unit. The objectives on alerts read {@code alert:kill=InstanceDown<10s} and {@code silent-after<=5s}.
      *
      * @throws IllegalArgumentException with one line that says what is allowed
      */
@@ -71,29 +76,74 @@ public final class Objective {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not an objective (such as recovery<10s; comparisons: " + signs() + ")");
         }
-        Figure figure = Figure.named(parts.group(1))
-                .orElseThrow(() -> new IllegalArgumentException("no metric \"" + parts.group(1) + "\" ("
-                        + Arrays.stream(Figure.values()).map(Figure::word).collect(Collectors.joining(", ")) + ")"));
+        Metric metric = metricNamed(parts.group(1))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no metric \"" + parts.group(1) + "\" (" + String.join(", ", metricNames()) + ")"));
         Comparison comparison = Arrays.stream(Comparison.values())
                 .filter(c -> c.sign().equals(parts.group(2)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no comparison \"" + parts.group(2) + "\" in \"" + text + "\" (" + signs() + ")"));
-        double bound = figure.unit()
+        double bound = metric.unit()
                 .parse(parts.group(3))
                 .orElseThrow(() -> new IllegalArgumentException("\"" + parts.group(3) + "\" is not a valid bound for "
-                        + figure.word() + " (" + figure.unit().allowed() + ")"));
-        String plain = figure.word() + comparison.sign() + parts.group(3).replace(" ", "");
-        return new Objective((run, alerts) -> figure.of(run), figure, comparison, bound, plain);
+                        + metric.word() + " (" + metric.unit().allowed() + ")"));
+        String plain = metric.word() + comparison.sign() + parts.group(3).replace(" ", "");
+        return new Objective((run, alerts) -> metric.of(run), metric, comparison, bound, plain);
+    }
+
+    /** The metric of this name. A {@link Figure} such as {@code p99} comes before the general latencies. */
+    public static Optional<Metric> metricNamed(String word) {
+        return Figure.named(word).map(Metric.class::cast).or(() -> Latency.named(word));
+    }
+
+    /** The names of all figures, and examples of the other latencies. */
+    public static List<String> metricNames() {
+        return Stream.concat(Arrays.stream(Figure.values()).map(Figure::word), Latency.EXAMPLES.stream())
+                .toList();
+    }
+
+    /** The percentiles of the latency that a run has to measure for these objectives. */
+    public static Set<Double> percentiles(List<Objective> objectives) {
+        return objectives.stream()
+                .map(objective -> objective.metric instanceof Latency latency ? latency.percentile() : null)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 
     private static String signs() {
         return Arrays.stream(Comparison.values()).map(Comparison::sign).collect(Collectors.joining(" "));
     }
 
-    /** The figure that it bounds; empty for an objective on alerts. */
+    /** The figure that it bounds; empty for an objective on alerts, or on a latency that is no {@link Figure}. */
     public Optional<Figure> figure() {
-        return Optional.ofNullable(figure);
+        return metric instanceof Figure figure ? Optional.of(figure) : Optional.empty();
+    }
+
+    /** The metric that it bounds; empty for an objective on alerts. */
+    public Optional<Metric> metric() {
+        return Optional.ofNullable(metric);
+    }
+
+    /** Whether it rejects the good values and accepts the bad ones, as {@code availability<=99%} does. */
+    public boolean isInverted() {
+        return comparison.boundsAbove() == unit.isBetterHigh();
+    }
+
+    /** A line for the console if the bound is inverted or cannot be met. */
+    public Optional<String> warning() {
+        String start = "warning: the objective " + text;
+        boolean belowZero = comparison == Comparison.LESS && bound == 0;
+        boolean aboveAll = comparison == Comparison.MORE && unit == Unit.PERCENT && bound == 100;
+        if (isInverted()) {
+            String turned = comparison.boundsAbove() ? text.replace('<', '>') : text.replace('>', '<');
+            String effect =
+                    belowZero ? " cannot be met" : " is inverted, so a worse run meets it and a better one misses it";
+            return Optional.of(start + effect + "; did you mean " + turned + "?");
+        }
+        return belowZero || aboveAll
+                ? Optional.of(start + " cannot be met; did you mean " + text.replaceFirst("[<>]", "$0=") + "?")
+                : Optional.empty();
     }
 
     /** The bound, in nanoseconds, percent, operations a second, or as a count. */

@@ -49,6 +49,8 @@ final class KnownService {
     private IntPredicate refused = request -> false;
     private String error = "no leader";
     private long latency = 2;
+    private IntPredicate slow = request -> false;
+    private Set<Double> percentiles = Set.of();
     private double loadPerProcessor;
     private double rate = CLIENTS * 1000.0 / PACE;
 
@@ -75,6 +77,17 @@ final class KnownService {
 
     KnownService latency(long millis) {
         latency = millis;
+        return this;
+    }
+
+    /** These requests take 300 ms. */
+    KnownService slow(IntPredicate requests) {
+        slow = requests;
+        return this;
+    }
+
+    KnownService measuring(Set<Double> wanted) {
+        percentiles = wanted;
         return this;
     }
 
@@ -135,7 +148,8 @@ final class KnownService {
             drive(client, events);
         }
         events.sort(Comparator.comparingLong(Event::time));
-        return new Measurement(Set.of("read"), Set.of(), false, Leaders.NOT_WATCHED, (fault, side) -> null, null)
+        return new Measurement(
+                        Set.of("read"), Set.of(), false, Leaders.NOT_WATCHED, (fault, side) -> null, null, percentiles)
                 .of(History.of(events), faults(), conditions);
     }
 
@@ -146,7 +160,7 @@ final class KnownService {
         for (long at = client * PACE / CLIENTS; at < LIMIT; request++) {
             long up = upAt(client % 3, at);
             boolean answered = up == at || (failing.timeout > 0 && up + latency - at <= failing.timeout);
-            long end = answered ? up + latency : at + Math.max(1, failing.timeout);
+            long end = answered ? up + (slow.test(request) ? 300 : latency) : at + Math.max(1, failing.timeout);
             events.add(Event.invoke(process, "add", request).at(nanos(at)).with("node", node));
             Event completion;
             if (answered && !refused.test(request)) {

@@ -111,7 +111,7 @@ class ObjectiveTest {
                 List.of(),
                 null,
                 new AvailabilityFigures(
-                        1, new Uptime(2, 3), Map.of("all", Map.of("p50.0", 2.5, "p99.0", 3000.0)), Map.of(), 0),
+                        1, new Uptime(2, 3), Map.of("all", Map.of("p50.0", 2.5, "p99.0", 3000.0)), Map.of(), 0, null),
                 null,
                 List.of());
     }
@@ -143,6 +143,7 @@ class ObjectiveTest {
         "availability>=100%, availability>=100%",
         "lost-writes<1, lost-writes<1",
         "p99-outside-faults<50ms, p99-outside-faults<50ms",
+        "p99.9-reads < 1s, p99.9-reads<1s",
         "p50>0ms, p50>0ms"
     })
     void is_read_and_printed_the_same(String text, String printed) {
@@ -168,6 +169,12 @@ class ObjectiveTest {
                 "availability>=99",
                 "lost-writes<1.5",
                 "recovery<10s<20s",
+                "p0<1s",
+                "p100<1s",
+                "p999<1s",
+                "p95.<1s",
+                "p95-writes<1s",
+                "mean<200",
                 "RECOVERY<10s"
             })
     void anything_else_is_told_in_one_line(String text) {
@@ -296,5 +303,30 @@ class ObjectiveTest {
     void every_figure_has_a_word_and_a_meaning_of_one_line(Figure figure) {
         assertThat(figure.word()).matches("[a-z0-9-]+");
         assertThat(figure.meaning()).isNotBlank().hasSizeLessThan(55);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            availability<=99%  | is inverted   | availability>=99%
+            throughput<500/s   | is inverted   | throughput>500/s
+            p95>200ms          | is inverted   | p95<200ms
+            lost-writes>=0     | is inverted   | lost-writes<=0
+            lost-writes<0      | cannot be met | lost-writes<=0
+            success-rate>100%  | cannot be met | success-rate>=100%
+            availability<0%    | cannot be met | availability>0%
+            """)
+    void a_senseless_bound_gets_a_warning_whose_suggestion_gets_none(String text, String problem, String meant) {
+        assertThat(Objective.parse(text).warning().orElseThrow())
+                .startsWith("warning: the objective " + text + " " + problem)
+                .endsWith("did you mean " + meant + "?");
+        assertThat(Objective.parse(meant).warning()).isEmpty();
+    }
+
+    @Test
+    void a_run_of_an_older_version_cannot_meet_a_latency_that_it_did_not_measure() {
+        assertThat(Objective.parse("p95<1m")
+                        .judge(new RunFigures(metrics(), List.of()))
+                        .sentence())
+                .endsWith("cannot be evaluated: an older version measured this run; analyze it again");
     }
 }

@@ -143,6 +143,9 @@ final class HelpText {
         for (Figure figure : Figure.values()) {
             metric(figure.word(), figure.meaning());
         }
+        metric(
+                "p95, p99.9, mean, max",
+                "any other latency, with the same suffixes as p99; failed operations count too");
         metric("alert:FAULT=NAME", "per fault of that kind: time until the alert fires");
         metric("silent-after", "per fault: time from recovery until no alert fires");
     }

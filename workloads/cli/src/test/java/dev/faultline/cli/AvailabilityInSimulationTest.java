@@ -45,10 +45,10 @@ class AvailabilityInSimulationTest {
     void a_cluster_that_is_down_for_a_third_of_the_run_breaks_its_objectives(String kind, String timeout)
             throws IOException {
         Terminal.Ended ended = run("--op-timeout " + timeout + " --schedule " + schedule(kind, "n1 n2 n3")
-                + " --objective availability>=99%,p99-all<1s");
+                + " --objective availability>=99%,p99-all<1s,p97.5<1s,mean<1s,max<1s");
         assertThat(ended.code()).isEqualTo(ExitCode.INVALID);
         assertThat(metrics().objectives())
-                .hasSize(2)
+                .hasSize(5)
                 .allMatch(outcome -> outcome.verdict().equals("invalid"));
         assertThat(metrics().availability().run().percent()).isBetween(62.0, 75.0);
         assertThat(metrics().rate().warning()).isNull();
@@ -92,5 +92,12 @@ class AvailabilityInSimulationTest {
         assertThat(ended.out()).anyMatch(line -> line.startsWith("again:") && line.contains("--slow-after 10ms"));
         String folder = latest().path().toString();
         assertThat(Terminal.run("analyze", folder).code()).isEqualTo(ExitCode.INVALID);
+    }
+
+    @Test
+    void an_inverted_objective_gets_a_warning_and_does_not_count_as_a_check_of_availability() {
+        Terminal.Ended ended = run("--rate 5 --objective availability<=100%");
+        assertThat(String.join(" ", ended.out()).replaceAll("\\s+", " "))
+                .contains("warning: the objective availability<=100% is inverted", "availability (no --objective");
     }
 }

@@ -72,7 +72,12 @@ class CiReportsTest {
         assertThat(counts()).isEqualTo("1 tests, 0 failures, 0 errors");
         String baseline = json.get("run").asText();
 
-        assertThat(paused("2s", "--baseline", baseline, "--tolerance", "recovery=0s,availability=0%")
+        assertThat(paused(
+                                "2s",
+                                "--baseline",
+                                baseline,
+                                "--tolerance",
+                                "recovery=0s,availability=0%,p75-outside-faults=0s")
                         .code())
                 .isZero();
         assertThat(paused("5s", "--baseline", baseline).code()).isEqualTo(1);

@@ -1,7 +1,9 @@
 package dev.faultline.harness.objective.figure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a run says of a figure.
@@ -37,6 +39,14 @@ public record Measured(List<Sample> samples, List<String> gaps) {
     /** With what is said when there is neither a sample nor a gap. */
     public Measured or(String why) {
         return samples.isEmpty() && gaps.isEmpty() ? gap(why) : this;
+    }
+
+    /** The worst sample, marked as a lower bound if there is a gap. */
+    public Optional<Sample> worst(Unit unit) {
+        double sign = unit.isBetterHigh() ? -1 : 1;
+        return samples.stream()
+                .max(Comparator.comparingDouble(sample -> sign * sample.value()))
+                .map(worst -> new Sample(worst.value(), worst.atLeast() || !gaps.isEmpty(), worst.told()));
     }
 
     public static Measured all(List<Measured> parts) {

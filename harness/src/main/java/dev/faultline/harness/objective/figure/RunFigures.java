@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** The stored metrics and faults of one run, which the other classes of this package measure for objectives. */
 public final class RunFigures {
-    static final String NOT_STORED = "an older version measured this run; analyze it again";
+    public static final String NOT_STORED = "an older version measured this run; analyze it again";
 
     private final MetricsRecord metrics;
     private final Map<String, Episode> episodes = new HashMap<>();
@@ -21,7 +21,7 @@ public final class RunFigures {
         Episode.of(faults).forEach(episode -> episodes.put(episode.name(), episode));
     }
 
-    MetricsRecord metrics() {
+    public MetricsRecord metrics() {
         return metrics;
     }
 

@@ -14,6 +14,9 @@ public enum Unit {
     DURATION(OptionValues::duration, "a duration with its unit, such as 300ms, 10s or 2m") {
         @Override
         public String print(double nanos) {
+            if (Double.isInfinite(nanos)) {
+                return "no answer";
+            }
             return nanos < 1e9
                     ? String.format(Locale.ROOT, nanos < 10e6 ? "%.1f ms" : "%.0f ms", nanos / 1e6)
                     : String.format(Locale.ROOT, nanos < 100e9 ? "%.2f s" : "%.0f s", nanos / 1e9);
@@ -49,6 +52,11 @@ public enum Unit {
     /** What a bound must be, for a complaint. */
     public String allowed() {
         return allowed;
+    }
+
+    /** Whether high values are the good ones. */
+    public boolean isBetterHigh() {
+        return this == PERCENT || this == RATE;
     }
 
     public OptionalDouble parse(String text) {

@@ -55,7 +55,7 @@ class FirstScreenTest {
     /** A valid run whose longest outage, of 3 s, came before its faults. */
     private static ParsedPage measured(FaultFigures... faults) throws Exception {
         AvailabilityFigures availability =
-                new AvailabilityFigures(1, new Uptime(9, 10), Map.of(), Map.of(), 3 * SECOND);
+                new AvailabilityFigures(1, new Uptime(9, 10), Map.of(), Map.of(), 3 * SECOND, null);
         return page(SyntheticRun.valid()
                 .with(new MetricsRecord(
                         Map.of(),

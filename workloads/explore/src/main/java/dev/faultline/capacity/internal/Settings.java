@@ -1,6 +1,7 @@
 package dev.faultline.capacity.internal;
 
 import dev.faultline.harness.objective.Objective;
+import dev.faultline.harness.objective.internal.Latency;
 import dev.faultline.harness.option.Amounts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +28,8 @@ public record Settings(
     private static final String LATENCY = "p99<500ms";
     private static final String SUCCESS = "success-rate>=99%";
 
-    /** The metrics that exist without faults and get worse as the load rises. */
-    private static final List<String> METRICS =
-            List.of("p50", "p99", "p99-reads", "p99-mutations", "p50-all", "p99-all", "success-rate", "availability");
+    /** These and the latencies exist without faults, and get worse as the load rises. */
+    private static final List<String> RATIOS = List.of("success-rate", "availability");
 
     /** @throws IllegalArgumentException in one line that names the option and what is allowed */
     public Settings {
@@ -62,9 +62,13 @@ public record Settings(
      */
     public static List<Objective> objectives(List<Objective> given) {
         for (Objective objective : given) {
-            if (!METRICS.contains(metric(objective))) {
-                throw new IllegalArgumentException("--objective: capacity cannot use " + objective + " ("
-                        + String.join(", ", METRICS) + "); to require a rate, use --at-least");
+            boolean isLatency = Latency.named(metric(objective))
+                    .filter(latency -> !latency.word().endsWith("-faults"))
+                    .isPresent();
+            if (!isLatency && !RATIOS.contains(metric(objective))) {
+                throw new IllegalArgumentException(
+                        "--objective: capacity cannot use " + objective + " (p50, p99, any other latency, "
+                                + String.join(", ", RATIOS) + "); to require a rate, use --at-least");
             }
         }
         List<Objective> all = new ArrayList<>(given.isEmpty() ? List.of(Objective.parse(LATENCY)) : given);

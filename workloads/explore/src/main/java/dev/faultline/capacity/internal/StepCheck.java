@@ -77,7 +77,14 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     private MetricsRecord metrics(Requests requests, Duration length) {
         // With one client, every request has the same weight in the metrics that are weighted by time.
         Conditions conditions = new Conditions(1, 0, 0, length.toNanos(), slowAfter, operation -> null, 0);
-        return new Measurement(reads, answers, false, Leaders.NOT_WATCHED, (fault, side) -> null, null)
+        return new Measurement(
+                        reads,
+                        answers,
+                        false,
+                        Leaders.NOT_WATCHED,
+                        (fault, side) -> null,
+                        null,
+                        Objective.percentiles(objectives))
                 .of(requests.history(), NO_FAULTS, conditions);
     }
 

@@ -42,7 +42,8 @@ final class CoverageGaps {
 
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
     static List<Result> availability(StoredRun run) {
-        if (run.test().objectives().stream().anyMatch(CoverageGaps::boundsOutages)) {
+        if (run.test().objectives().stream()
+                .anyMatch(text -> boundsOutages(text) && !Objective.parse(text).isInverted())) {
             return List.of();
         }
         StringBuilder phrase = new StringBuilder("availability (no --objective for it");

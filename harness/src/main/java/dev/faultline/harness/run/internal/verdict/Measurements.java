@@ -56,6 +56,7 @@ final class Measurements {
     private final RunFolder folder;
     private final Workload<?> workload;
     private final Options options;
+    private final List<Objective> wanted;
     private final Optional<BackupVerdict> backup;
     private final MetricsRecord metrics;
     private final Objectives objectives;
@@ -67,6 +68,7 @@ final class Measurements {
         folder = run.folder();
         workload = run.workload();
         options = run.options();
+        wanted = test.objectives().stream().map(Objective::parse).toList();
         MetricsRecord ofLoad = measure(run.earlier().inWindow(run.history()));
         AlertAnalysis.write(folder, test.topology(), run.faults(), () -> load(ofLoad.rate()));
         backup = BackupRecord.read(folder)
@@ -77,8 +79,7 @@ final class Measurements {
                         run.history(),
                         run.ofWorkload().verdict()));
         metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null));
-        Objectives byFigures = Objectives.judge(
-                test.objectives().stream().map(Objective::parse).toList(), metrics, run.faults(), folder);
+        Objectives byFigures = Objectives.judge(wanted, metrics, run.faults(), folder);
         Objectives unstarved = Starvation.of(run)
                 .map(starved -> starved.against(
                         byFigures, new RunFigures(metrics, run.faults().faults()), test))
@@ -187,6 +188,13 @@ final class Measurements {
         Losses losses = workload.checker(options) instanceof TellsLosses checker
                 ? checker.losses(history).orElse(null)
                 : null;
-        return new Measurement(workload.reads(), workload.answers(), linearizable, leaders, models, losses);
+        return new Measurement(
+                workload.reads(),
+                workload.answers(),
+                linearizable,
+                leaders,
+                models,
+                losses,
+                Objective.percentiles(wanted));
     }
 }

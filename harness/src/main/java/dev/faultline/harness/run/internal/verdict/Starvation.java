@@ -5,6 +5,8 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.TestRecord;
@@ -42,9 +44,6 @@ record Starvation(long longest, double share) {
             Figure.BACKUP_LAG,
             Figure.REFUSED,
             Figure.FALSE_SUSPICIONS);
-
-    /** A single long wait does not move these. */
-    private static final Set<Figure> MEDIANS = EnumSet.of(Figure.P50, Figure.P50_ALL);
 
     /** Empty if the clients got a processor when they needed one, or if that was not measured. */
     static Optional<Starvation> of(StoredRun run) {
@@ -96,22 +95,32 @@ record Starvation(long longest, double share) {
     }
 
     private boolean explains(Objective objective, RunFigures figures, TestRecord test) {
-        Optional<Figure> figure = objective.figure();
-        if (figure.filter(NOT_TIMED_BY_CLIENTS::contains).isPresent()) {
+        if (objective.figure().filter(NOT_TIMED_BY_CLIENTS::contains).isPresent()) {
             return false;
         }
-        if (share >= SHARE_SEVERE || figure.isEmpty()) {
+        if (share >= SHARE_SEVERE || objective.metric().isEmpty()) {
             return share >= SHARE_SEVERE;
         }
-        double miss = figure.get()
-                .worst(figures)
+        Metric metric = objective.metric().get();
+        double miss = metric.worst(figures)
                 .map(worst -> Math.abs(worst.value() - objective.bound()))
                 .orElse(Double.MAX_VALUE);
-        return switch (figure.get().unit()) {
-            case DURATION -> miss <= MARGIN * (MEDIANS.contains(figure.get()) ? share * 1e9 : (double) longest);
+        boolean causesTimeouts = test.opTimeoutSeconds() * 1e9 <= MARGIN * longest;
+        if (Double.isInfinite(miss)) {
+            return causesTimeouts;
+        }
+        return switch (metric.unit()) {
+            case DURATION -> miss <= MARGIN * (isTypical(metric) ? share * 1e9 : (double) longest);
             case PERCENT -> miss <= MARGIN * share * 100;
             case RATE -> miss <= MARGIN * share * objective.bound();
-            case COUNT -> test.opTimeoutSeconds() * 1e9 <= MARGIN * longest;
+            case COUNT -> causesTimeouts;
         };
+    }
+
+    /** A single long wait hardly moves a median or a mean. */
+    private static boolean isTypical(Metric metric) {
+        return Latency.named(metric.word())
+                .filter(latency -> latency.percentile() == null || latency.percentile() <= 50)
+                .isPresent();
     }
 }

@@ -346,6 +346,8 @@ class DisclosureTest {
         "1, 100, outage<1s, invalid",
         "2, 50, p99<5ms, invalid",
         "5, 50, p99<5ms, unknown",
+        "1, 400, p50.0<5ms, unknown",
+        "1, 400, max<1m, invalid",
         "1, 400, outage<500ms, unknown",
         "1, 400, outage<100ms, invalid",
         "1, 900, availability>=99%, unknown",

@@ -2,7 +2,9 @@ package dev.faultline.cli.internal.ci;
 
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
@@ -13,7 +15,6 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,7 @@ public final class Baseline {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,4}(?:\\.\\d{1,6})?)%");
 
     private final StoredRun run;
-    private final Map<Figure, String> tolerances = new LinkedHashMap<>();
+    private final Map<Metric, String> tolerances = new LinkedHashMap<>();
 
     private Baseline(StoredRun run) {
         this.run = run;
@@ -62,10 +63,9 @@ public final class Baseline {
             throw new IllegalArgumentException(
                     "--tolerance: must be METRIC=AMOUNT, such as recovery=20%, not \"" + entry + "\"");
         }
-        List<String> names = Arrays.stream(Figure.values()).map(Figure::word).toList();
-        Figure figure = Figure.named(parts[0].strip())
-                .orElseThrow(() -> Words.unknown("--tolerance", "metric", parts[0], names));
-        tolerances.put(figure, parts[1].strip());
+        Metric metric = Objective.metricNamed(parts[0].strip())
+                .orElseThrow(() -> Words.unknown("--tolerance", "metric", parts[0], Objective.metricNames()));
+        tolerances.put(metric, parts[1].strip());
     }
 
     /** The same seed gives the new run the same faults. */
@@ -76,18 +76,18 @@ public final class Baseline {
     /** The bounds that the new run must meet, such as {@code recovery<=3200ms}. */
     public List<String> objectives() {
         List<String> objectives = new ArrayList<>();
-        tolerances.forEach((figure, amount) -> objectives.add(objective(figure, amount)));
+        tolerances.forEach((metric, amount) -> objectives.add(objective(metric, amount)));
         return objectives;
     }
 
-    private String objective(Figure figure, String amount) {
-        double value = run.exact(figure)
+    private String objective(Metric metric, String amount) {
+        double value = run.exact(metric)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "--baseline: " + run.folder().path() + " has no complete measurement of " + figure.word()
+                        "--baseline: " + run.folder().path() + " has no complete measurement of " + metric.word()
                                 + "; choose another run"));
-        double slack = slack(figure, amount, value);
-        return figure.word()
-                + switch (figure.unit()) {
+        double slack = slack(metric, amount, value);
+        return metric.word()
+                + switch (metric.unit()) {
                     case PERCENT -> ">=" + rounded(Math.max(0, value - slack), 2, RoundingMode.FLOOR) + "%";
                     case RATE -> ">=" + rounded(Math.max(0, value - slack), 1, RoundingMode.FLOOR) + "/s";
                     case DURATION -> "<=" + rounded((value + slack) / 1e6, 1, RoundingMode.CEILING) + "ms";
@@ -96,8 +96,8 @@ public final class Baseline {
     }
 
     /** For a metric in percent, the amount is in percentage points. For others, it may be a share of the value. */
-    private static double slack(Figure figure, String amount, double value) {
-        Unit unit = figure.unit();
+    private static double slack(Metric metric, String amount, double value) {
+        Unit unit = metric.unit();
         OptionalDouble absolute = unit.parse(amount);
         if (absolute.isPresent()) {
             return absolute.getAsDouble();
@@ -106,7 +106,7 @@ public final class Baseline {
         if (unit != Unit.PERCENT && share.matches()) {
             return value * Double.parseDouble(share.group(1)) / 100;
         }
-        throw new IllegalArgumentException("--tolerance: " + figure.word() + " takes " + unit.allowed()
+        throw new IllegalArgumentException("--tolerance: " + metric.word() + " takes " + unit.allowed()
                 + (unit == Unit.PERCENT ? "" : ", or a percentage of the baseline's value") + ", not \"" + amount
                 + "\"");
     }

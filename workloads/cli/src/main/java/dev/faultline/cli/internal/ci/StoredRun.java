@@ -1,8 +1,8 @@
 package dev.faultline.cli.internal.ci;
 
-import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.figure.Measured.Sample;
 import dev.faultline.harness.objective.figure.RunFigures;
+import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
@@ -32,16 +32,18 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFi
     }
 
     /** The metric's worst value; empty unless the run measured the metric completely. */
-    Optional<Double> exact(Figure figure) {
-        return figure.worst(figures).filter(sample -> !sample.atLeast()).map(Sample::value);
+    Optional<Double> exact(Metric metric) {
+        return metric.worst(figures)
+                .filter(sample -> !sample.atLeast() && Double.isFinite(sample.value()))
+                .map(Sample::value);
     }
 
     /** The metric for people, such as {@code outage: at least 3.20 s}. */
-    String describe(Figure figure) {
-        return figure.word() + ": "
-                + figure.worst(figures)
+    String describe(Metric metric) {
+        return metric.word() + ": "
+                + metric.worst(figures)
                         .map(sample -> (sample.atLeast() ? "at least " : "")
-                                + figure.unit().print(sample.value()))
+                                + metric.unit().print(sample.value()))
                         .orElse("not measured");
     }
 }

@@ -178,6 +178,7 @@ public final class CapacityCommand implements Callable<Integer> {
                         settings.objectives().stream().map(Object::toString).toList()) + " · "
                 + asked.shape().clients() + " requests in flight at most · seed " + seed.value());
         notes.forEach(console::line);
+        settings.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
         if (dryRun) {
             tests.keySet().forEach(each -> console.line("Would search: " + each.title()));
             return ExitCode.VALID;

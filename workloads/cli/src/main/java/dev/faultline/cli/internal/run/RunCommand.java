@@ -166,6 +166,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         Console console = new Console(asJson ? System.err : System.out);
         reported.notes().forEach(console::line);
+        asked.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
         if ((dryRun || atOnce) && Boolean.TRUE.equals(asked.stopOnViolation())) {
             // Runs that print their steps say this themselves.
             LiveJudge.whyNot(asked.workload(), asked.options()).ifPresent(console::line);
