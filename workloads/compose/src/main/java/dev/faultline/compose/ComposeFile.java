@@ -45,7 +45,7 @@ record ComposeFile(
     private static final int CHAIN_MAX = 100;
     private static final int COMPLAINTS_MAX = 100;
     static final List<String> TOP =
-            List.of("version", "name", "services", "volumes", "networks", "configs", "secrets", SECTION);
+            List.of("version", "name", "services", "volumes", "networks", "configs", "secrets", "models", SECTION);
 
     /**
      * Reads it.

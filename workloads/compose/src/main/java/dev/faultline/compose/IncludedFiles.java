@@ -4,15 +4,13 @@ import dev.faultline.compose.yaml.EnvFile;
 import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * Files that a file includes. Each is a project of its own, with its folder and its variables; what it declares comes to what the file itself
- * declares.
+ * The files that a file includes. Each is a project of its own, with its directory and its variables. The including file overrides what
+ * they declare.
  */
 final class IncludedFiles {
     private static final String INCLUDE = "include";
@@ -38,17 +36,12 @@ final class IncludedFiles {
         if (file.get(INCLUDE).isEmpty()) {
             return file;
         }
-        List<Setting> all = new ArrayList<>();
-        for (Setting include : file.need(INCLUDE).items()) {
-            all.add(declared(include));
-        }
-        all.add(file.without(INCLUDE));
-        return all.stream()
-                .reduce((before, after) -> {
-                    requireApart(before, after);
-                    return before.withFile(after);
-                })
-                .orElseThrow();
+        Setting own = file.without(INCLUDE);
+        return file.need(INCLUDE).items().stream()
+                .map(this::declared)
+                .reduce(Setting::withInclude)
+                .map(included -> included.withFile(own))
+                .orElse(own);
     }
 
     private Setting declared(Setting include) {
@@ -78,7 +71,17 @@ final class IncludedFiles {
         for (Setting setting : file.entries()) {
             declared = DECLARED.contains(setting.name()) ? declared : declared.without(setting.name());
         }
-        return declared;
+        return declared.changed(entry -> entry.name().equals("services") && entry.hasEntries()
+                ? entry.changed(IncludedFiles::withContext)
+                : entry);
+    }
+
+    /** A build's default context stays the included project's directory, even if another file changes that build. */
+    private static Setting withContext(Setting service) {
+        return service.hasEntries()
+                ? service.changed(
+                        key -> key.name().equals("build") && key.hasEntries() ? key.withDefault("context", ".") : key)
+                : service;
     }
 
     /** What the including file knows counts before what the included one has in files of its own. */
@@ -101,28 +104,5 @@ final class IncludedFiles {
         }
         known.putAll(around);
         return known;
-    }
-
-    /** What two files declare under the same name must be the same thing, as when both include a third one. */
-    private static void requireApart(Setting before, Setting after) {
-        for (String kind : DECLARED) {
-            for (Setting one : before.get(kind).map(Setting::entries).orElse(List.of())) {
-                after.get(kind)
-                        .flatMap(others -> others.get(one.name()))
-                        .filter(other -> !one.isEmpty() && !isSame(kind, one, other))
-                        .ifPresent(other -> {
-                            throw other.wrong(
-                                    "is also declared in the included file " + one.place() + ": rename one of them");
-                        });
-            }
-        }
-    }
-
-    /** The same words mean something else in another folder, where they can name files. */
-    private static boolean isSame(String kind, Setting one, Setting other) {
-        return Objects.equals(one.plain(), other.plain())
-                && (kind.equals("networks")
-                        || kind.equals("volumes")
-                        || one.project().folder().equals(other.project().folder()));
     }
 }

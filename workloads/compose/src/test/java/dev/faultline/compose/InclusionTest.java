@@ -94,7 +94,6 @@ class InclusionTest {
                 "../db/none.yaml | app/compose.yaml:2: include[0]: file not found: ",
                 "{path: ../db/a.yaml, folder: b} | app/compose.yaml:2: include[0].folder: no setting",
                 "{path: ../db/a.yaml, env_file: b} | app/compose.yaml:2: include[0].env_file: file not found: ",
-                "../db/a.yaml | app/compose.yaml:3: services.db: is also declared in the included file db/a.yaml:1: rename one of them",
                 "../db/back.yaml | db/back.yaml:1: include[0]: forms a cycle of includes with app/compose.yaml",
                 "../db/wrong.yaml | db/wrong.yaml:1: services.x.image: \"a b\" is not a valid image name (no value: NONE)",
             })
@@ -130,5 +129,37 @@ class InclusionTest {
                 .containsExactly(folder.resolve("db/own.env"), folder.resolve("app/app.env"));
         assertThatThrownBy(() -> read("services: {db: {extends: {file: none.yaml, service: base}}}"))
                 .hasMessageStartingWith("app/compose.yaml:1: services.db.extends.file: file not found: ");
+    }
+
+    @Test
+    void the_including_file_overrides_an_included_service_whose_paths_stay_its_own() throws IOException {
+        write("db/a.yaml", """
+            services:
+              db: {image: a, hostname: a, environment: [A=a, BOTH=a], ports: [1], build: {target: t}}
+            """);
+
+        Setting db = read("""
+            include: [../db/a.yaml]
+            services:
+              db: {hostname: !reset null, environment: {BOTH: main}, ports: !override [3], build: {args: {X: y}}}
+            """).need("db");
+
+        assertThat(db.need("image").text()).isEqualTo("a");
+        assertThat(db.get("hostname")).isEmpty();
+        assertThat(db.need("environment").plain()).isEqualTo(Map.of("A", "a", "BOTH", "main"));
+        assertThat(db.need("ports").texts()).containsExactly("3");
+        assertThat(db.need("build").need("context").path()).isEqualTo(folder.resolve("db"));
+    }
+
+    @Test
+    void of_two_included_files_the_earlier_wins_and_its_services_come_first() throws IOException {
+        write("db/a.yaml", "services: {first: {image: first}, db: {image: a, ports: [1]}}");
+        write("db/b.yaml", "services: {last: {image: last}, db: {image: b, ports: [2]}}");
+
+        Setting services = read("include: [../db/a.yaml, ../db/b.yaml]");
+
+        assertThat(services.entries()).extracting(Setting::name).containsExactly("first", "db", "last");
+        assertThat(image(services, "db")).isEqualTo("a");
+        assertThat(services.need("db").need("ports").texts()).containsExactly("2", "1");
     }
 }

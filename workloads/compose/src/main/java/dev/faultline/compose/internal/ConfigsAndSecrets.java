@@ -84,6 +84,7 @@ public final class ConfigsAndSecrets {
             declared.need("external").blocksRun("is not supported: use file or content instead");
             return declared.project().path(declared.name());
         }
+        declared.refuse(List.of("driver", "driver_opts"), "use file or content instead");
         declared.allow(List.of("file", "content", "environment", "name", "external", "labels", "template_driver"));
         Optional<Setting> file = declared.get("file");
         if (file.isPresent()) {

@@ -76,11 +76,10 @@ public final class HostNames {
     }
 
     private static List<String> aliases(Setting network) {
-        for (Setting setting : network.entries()) {
-            if (List.of("ipv6_address", "mac_address", "link_local_ips").contains(setting.name())) {
-                throw setting.wrong("is not supported: only ipv4_address can be fixed, so remove this setting");
-            }
-        }
+        network.refuse(
+                List.of("ipv6_address", "mac_address", "link_local_ips"),
+                "only ipv4_address can be fixed, so remove this setting");
+        network.refuse(List.of("interface_name", "driver_opts"), ServiceKeys.STRANGE);
         network.allow(List.of("aliases", "ipv4_address", "priority", "gw_priority"));
         return network.get("aliases", Setting::texts).orElse(List.of());
     }

@@ -85,6 +85,13 @@ public record MountPoint(
     }
 
     private static MountPoint ofEntries(Setting volume) {
+        volume.get("type")
+                .filter(type -> List.of("image", "cluster", "npipe").contains(type.text()))
+                .ifPresent(type -> {
+                    throw type.wrong(type.text() + " is not supported: use volume, bind or tmpfs");
+                });
+        volume.get("volume")
+                .ifPresent(how -> how.refuse(List.of("subpath"), "use a separate volume for that directory"));
         volume.allow(List.of(
                 "type", "source", "src", "target", "dst", "read_only", "bind", "volume", "tmpfs", "consistency"));
         volume.get("volume").ifPresent(how -> how.allow(List.of("nocopy", "labels")));

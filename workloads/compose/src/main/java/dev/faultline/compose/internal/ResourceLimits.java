@@ -87,11 +87,7 @@ final class ResourceLimits {
     }
 
     private static void requirePlain(Setting reserved) {
-        for (String strange : List.of("devices", "generic_resources")) {
-            reserved.get(strange).ifPresent(setting -> {
-                throw setting.wrong("is not supported: " + ServiceKeys.STRANGE);
-            });
-        }
+        reserved.refuse(List.of("devices", "generic_resources"), ServiceKeys.STRANGE);
         reserved.allow(List.of("cpus", "memory"));
     }
 

@@ -40,7 +40,7 @@ public final class ServiceImage {
             "provenance",
             "sbom");
 
-    private static final List<String> NOT_HERE = List.of(
+    static final List<String> NOT_HERE = List.of(
             "additional_contexts",
             "entitlements",
             "extra_hosts",
@@ -131,12 +131,7 @@ public final class ServiceImage {
         platform.ifPresent(given -> words.addAll(List.of("--platform", given)));
         Map<String, String> environment = new LinkedHashMap<>();
         if (!build.isText()) {
-            for (String setting : NOT_HERE) {
-                build.get(setting).ifPresent(there -> {
-                    throw there.wrong(
-                            "is not supported: build the image with docker compose build, and remove the build section");
-                });
-            }
+            build.refuse(NOT_HERE, "build the image with docker compose build, and remove the build section");
             build.allow(BUILD);
             build.get("dockerfile_inline").ifPresent(text -> words.addAll(List.of("--file", "-")));
             build.get("no_cache", Setting::yes).filter(yes -> yes).ifPresent(yes -> words.add("--no-cache"));

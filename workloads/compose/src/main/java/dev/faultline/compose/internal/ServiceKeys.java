@@ -13,7 +13,7 @@ final class ServiceKeys {
     static final String STRANGE = "remove it if the system can run without it";
 
     /** Why some settings of Compose are not taken. */
-    private static final Map<String, String> REFUSED = Map.ofEntries(
+    static final Map<String, String> REFUSED = Map.ofEntries(
             Map.entry("network_mode", NETWORK),
             Map.entry("mac_address", NETWORK),
             Map.entry("pid", PROCESSES),

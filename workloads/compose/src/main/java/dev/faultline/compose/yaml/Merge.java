@@ -48,6 +48,15 @@ final class Merge {
         });
     }
 
+    /** Of two included files. Their declarations keep their order, but where both declare a name, the earlier file wins. */
+    static YamlNode includes(YamlNode earlier, YamlNode later) {
+        return joined(
+                earlier,
+                later,
+                (kind, first, second) -> joined(
+                        first, second, (name, one, other) -> merged(kind.equals("services") ? "" : "-", other, one)));
+    }
+
     /** Of services. */
     static YamlNode services(YamlNode before, YamlNode after) {
         return merged("", before, after);

@@ -270,6 +270,15 @@ public final class Setting {
         }
     }
 
+    /** Rejects these settings, which Compose knows, with a reason or a piece of advice. */
+    public void refuse(List<String> names, String advice) {
+        for (Setting entry : entries()) {
+            if (names.contains(entry.name) && !entry.isEmpty()) {
+                throw entry.wrong("is not supported: " + advice);
+            }
+        }
+    }
+
     /** This service with what a later one says over it. */
     public Setting withService(Setting later) {
         return new Setting(Merge.services(piece, later.piece), later.name, later.path);
@@ -278,6 +287,21 @@ public final class Setting {
     /** This file with what a later one says over it. */
     public Setting withFile(Setting later) {
         return new Setting(Merge.files(piece, later.piece), name, path);
+    }
+
+    /** This included file together with the next one. */
+    public Setting withInclude(Setting later) {
+        return new Setting(Merge.includes(piece, later.piece), name, path);
+    }
+
+    /** This mapping with a text under that name, unless it has a value there. */
+    public Setting withDefault(String key, String text) {
+        if (get(key).isPresent()) {
+            return this;
+        }
+        Map<String, YamlNode> entries = new LinkedHashMap<>(Objects.requireNonNull(piece.entries()));
+        entries.put(key, piece.holding(text));
+        return new Setting(piece.holding(entries), name, path);
     }
 
     /** This one with each of the settings in it changed. */
