@@ -3,6 +3,7 @@ package dev.faultline.harness.fault;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
+import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.store.Located;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +140,9 @@ public final class Fields {
 
     /** One of the allowed strings. */
     public String word(String name, String what, Collection<String> allowed) {
+        if (!has(name)) {
+            throw wrong(name, "is missing (" + String.join(", ", allowed) + ")");
+        }
         String word = word(name);
         if (!allowed.contains(word)) {
             throw wrong(name, "no " + what + " \"" + word + "\" (" + String.join(", ", allowed) + ")");
@@ -161,6 +165,17 @@ public final class Fields {
             throw wrong(name, "must be a whole number, " + least + " to " + most + ", not " + number);
         }
         return number;
+    }
+
+    /** A number within bounds, which may have decimals. */
+    public double decimal(String name, double least, double most) {
+        Object value = field(name).value();
+        if (value instanceof Number number && number.doubleValue() >= least && number.doubleValue() <= most) {
+            return number.doubleValue();
+        }
+        throw wrong(
+                name,
+                "must be a number, " + Amounts.plain(least) + " to " + Amounts.plain(most) + ", not " + shown(value));
     }
 
     /** A time in whole milliseconds, of a day at most. */

@@ -301,10 +301,10 @@ class ScheduleFileTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
         "kind": "flood"                                  ! kind: no fault "flood" (clock, connection, disk, kill, loss, membership, partition, partition+kill, pause, pressure, restart, slow, upgrade)
-        "targets": ["n1"]                                ! kind: is missing
+        "targets": ["n1"]                                ! kind: is missing (clock, connection, disk, kill, loss, membership, partition, partition+kill, pause, pressure, restart, slow, upgrade)
         "kind": 7                                        ! kind: must be a string, not 7
         "kind": "slow", "shape": "lnk"                   ! shape: no shape of slow "lnk" (link, client, jitter, jitter-client, bandwidth, bandwidth-client, slicer, slicer-client)
-        "kind": "slow"                                   ! shape: is missing
+        "kind": "slow"                                   ! shape: is missing (link, client, jitter, jitter-client, bandwidth, bandwidth-client, slicer, slicer-client)
         "kind": "partition", "shape": "oneway"           ! shape: no shape of partition "oneway" (one, split, halves, shatter, one-way, bridge, ring, link, random)
         "kind": "kill", "target": ["n1"]                 ! target: no such field (kind, shape, atMillis, holdMillis, targets, on, delayMillis, times)
         "kind": "kill", "latencyMillis": 5               ! latencyMillis: no such field (kind, shape, atMillis, holdMillis, targets, on, delayMillis, times)
@@ -494,5 +494,20 @@ class ScheduleFileTest {
         public Optional<Process> process(Node node) {
             return Optional.empty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.5", "0.1", "7", "29", "12.25"})
+    void a_percentage_of_loss_is_written_as_it_was_read(String percent) throws IOException {
+        Path file = Files.writeString(folder.resolve("loss.json"), """
+            {"faults": [{"atMillis": 0, "holdMillis": 1, "kind": "loss", "shape": "link", "targets": ["n1"],
+                         "links": ["n2->n1"], "percent": %s}]}
+            """.formatted(percent));
+        List<Scheduled> faults =
+                ScheduleFile.read(file, Faults.WITH_COMBINED, THREE, new StagedCluster(3).system, MINUTE);
+
+        assertThat(faults.get(0).fault().summary()).isEqualTo("lose " + percent + " % on n2->n1");
+        ScheduleFile.write(file, faults);
+        assertThat(file).content().containsPattern("\"percent\" ?: " + percent + "[,\\s]");
     }
 }

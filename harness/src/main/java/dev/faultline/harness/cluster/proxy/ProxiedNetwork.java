@@ -13,6 +13,7 @@ import dev.faultline.harness.net.internal.ConnectionResets;
 import dev.faultline.harness.net.internal.Detours;
 import dev.faultline.harness.net.internal.PortFirewall;
 import dev.faultline.harness.net.internal.ProxyRoutes;
+import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.time.Clock;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.time.Duration;
@@ -366,8 +367,11 @@ public final class ProxiedNetwork extends ProbedNetwork
                     + (nameOf(drop.peer()) + " " + drop.match()).strip());
         }
         for (Rules.Loss loss : chains.losses()) {
-            lines.add("%s loses %.0f %% of what it receives from %s"
-                    .formatted(node.name(), 100 * loss.probability(), nameOf(loss.peer())));
+            lines.add("%s loses %s %% of what it receives from %s"
+                    .formatted(
+                            node.name(),
+                            Amounts.plain(Math.round(1e4 * loss.probability()) / 100.0),
+                            nameOf(loss.peer())));
         }
         chains.strange().forEach(rule -> lines.add(node.name() + " has a strange rule: " + rule));
         lines.addAll(node.proxies().inForce());

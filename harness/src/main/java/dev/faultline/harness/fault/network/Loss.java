@@ -26,6 +26,15 @@ public record Loss(String shape, SortedSet<String> targets, SortedSet<Link> link
         }
     }
 
+    /** As precise as the firewall's rule. A whole percentage is an integer, which earlier releases can read. */
+    Number percent() {
+        double percent = Math.round(probability * 1e6) / 1e4;
+        if (percent == Math.rint(percent)) {
+            return (long) percent;
+        }
+        return percent;
+    }
+
     @Override
     public String kind() {
         return Lossy.NAME;
@@ -33,20 +42,20 @@ public record Loss(String shape, SortedSet<String> targets, SortedSet<Link> link
 
     @Override
     public String summary() {
-        return "lose " + Math.round(100 * probability) + " % "
+        return "lose " + percent() + " % "
                 + (links.size() == 1 ? "on " + links.first() : "to and from " + String.join(" ", targets));
     }
 
     @Override
     public String description() {
         return shape.equals("link")
-                ? "lose " + Math.round(100 * probability) + " % of packets on " + String.join(" ", Fault.words(links))
+                ? "lose " + percent() + " % of packets on " + String.join(" ", Fault.words(links))
                 : summary().replace(" % ", " % of packets ");
     }
 
     @Override
     public Map<String, Object> fields() {
-        return Map.of("targets", targets, "links", Fault.words(links), "percent", Math.round(probability * 100));
+        return Map.of("targets", targets, "links", Fault.words(links), "percent", percent());
     }
 
     @Override

@@ -100,11 +100,24 @@ final class LossInjection implements Injection {
                         "%.1f %% of %d probe datagrams were lost (the target was ",
                         percentLost(lossy),
                         lossy.sent())
-                + Math.round(100 * loss.probability()) + " %); "
+                + loss.percent() + " %" + tooShort(during) + "); "
                 + (others.isEmpty() ? "" : Datagrams.total(during, others) + " arrived on other links; ")
                 + "on the affected links, " + Datagrams.total(before, loss.links()) + " arrived before the fault and "
                 + Datagrams.total(after, loss.links()) + " after the heal"
                 + (left.isEmpty() ? "" : "; still active: " + String.join(", ", left));
+    }
+
+    private String tooShort(Traffic during) {
+        long fewest = loss.links().stream()
+                .mapToLong(link -> during.on(link).sent())
+                .min()
+                .orElse(0);
+        double expected = fewest * loss.probability();
+        if (fewest == 0 || expected >= LOSSES_EXPECTED) {
+            return "";
+        }
+        double seconds = (healing - stood) / 1e9 * LOSSES_EXPECTED / expected;
+        return ", and to prove that, the fault must last about " + (long) Math.ceil(seconds) + " s";
     }
 
     private Traffic afterwards() {

@@ -107,6 +107,6 @@ public final class Lossy implements FaultKind {
                 List.of("link", "nodes"),
                 List.of("targets", "links", "percent"),
                 f -> new Loss(
-                        f.word("shape"), f.nodes("targets"), f.links("links"), f.whole("percent", 1, 99) / 100.0)));
+                        f.word("shape"), f.nodes("targets"), f.links("links"), f.decimal("percent", 0.1, 99) / 100)));
     }
 }

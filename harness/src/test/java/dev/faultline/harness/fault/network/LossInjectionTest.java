@@ -139,4 +139,15 @@ class LossInjectionTest {
                     .hasMessageContaining("probability");
         }
     }
+
+    @Test
+    void a_small_loss_names_the_time_that_proves_it() {
+        Fault small = new Loss("link", new TreeSet<>(List.of("n3")), new TreeSet<>(List.of(LINK)), 0.005);
+        Evidence brief = cluster.evidenceOf(small, Duration.ofSeconds(3), () -> {});
+        assertThat(brief.proved()).isFalse();
+        assertThat(brief.summary())
+                .containsPattern("was 0.5 %, and to prove that, the fault must last about 2[45]\\d s");
+        Evidence lasting = cluster.evidenceOf(small, Duration.ofSeconds(255), () -> {});
+        assertThat(lasting.proved()).as(lasting.summary()).isTrue();
+    }
 }
