@@ -95,8 +95,9 @@ class AlertsIT {
     @ParameterizedTest
     @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
-            --alert-rules=pom.xml            | --alert-rules: Prometheus does not start: pom.xml
+            --alert-rules=pom.xml            | --alert-rules: pom.xml
             --plot=rate(up)                  | --plot: rate(up):
+            --plot=up[1m]                    | --plot: up[1m]: must be a number or an instant vector
             --scrape=2381                    | --scrape: Prometheus cannot scrape n1:2381
             --objective=alert:kill=Sond<10s  | no alerting rule "Sond"
             """)
@@ -107,6 +108,9 @@ class AlertsIT {
         assertThat(run.exitCode()).as(run.output()).isEqualTo(254);
         assertThat(run.output()).contains(message).doesNotContain("\tat ");
         assertThat(run.hasRecorded(":invoke")).isFalse();
+        assertThat(run.output().contains("  cluster "))
+                .as(run.output())
+                .isEqualTo(option.matches("--(scrape|objective).*"));
     }
 
     @Test

@@ -184,7 +184,7 @@ public @interface ChaosTest {
      */
     String backupAt() default "";
 
-    /** Endpoints for a Prometheus that Faultline starts, each {@code [JOB=][TARGET:]PORT[/PATH]}. */
+    /** Endpoints for a Prometheus that Faultline starts, each {@code [JOB=][TARGET:]PORT[/PATH][?QUERY]}. */
     String[] scrape() default {};
 
     /** Rule files for that Prometheus, relative to the module. */

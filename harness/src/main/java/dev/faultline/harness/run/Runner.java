@@ -87,6 +87,7 @@ public final class Runner {
         ClusterStage nodes = new ClusterStage(run);
         nodes.prepare();
         List<Participant> participants = Participants.of(run);
+        participants.forEach(Participant::beforeCluster);
         long began = run.clock.nanos();
         Cluster cluster = nodes.create(participants);
         try {

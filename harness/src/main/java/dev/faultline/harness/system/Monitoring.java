@@ -9,7 +9,7 @@ import java.util.List;
  * that is part of the system.
  *
  * @param prometheus {@code SERVICE[:PORT][/PREFIX]} of the system's own Prometheus; empty for none
- * @param scrape the endpoints to scrape, each {@code [JOB=][TARGET:]PORT[/PATH]}
+ * @param scrape the endpoints to scrape, each {@code [JOB=][TARGET:]PORT[/PATH][?QUERY]}
  * @param alertRules Prometheus rule files
  * @param scrapeInterval how often endpoints are scraped and rules evaluated, such as {@code 15s}; empty for 1 s
  * @param plot PromQL expressions to draw on the timeline, each with an optional title: {@code [TITLE: ]EXPRESSION}

@@ -1,5 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
+import com.github.dockerjava.api.DockerClient;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +41,16 @@ public interface Guests {
             return guests;
         }
         throw new IllegalArgumentException("--provider: images run on docker only");
+    }
+
+    /**
+     * Runs a command in a container that belongs to no cluster and has no network. At its timeout the exit code is 124.
+     *
+     * @param fill puts files into the container, given its id
+     */
+    static Shell.Result runAlone(
+            String image, List<String> command, BiConsumer<DockerClient, String> fill, Duration timeout) {
+        return OneOffContainer.alone(image, command, fill, timeout);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.faultline.harness.cluster.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.VolumesFrom;
@@ -18,21 +19,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs a command with the image, user, environment, network and volumes of a container that has not been started. */
+/** Runs a command in a container of its own, which is removed afterwards. */
 record OneOffContainer(DockerClient client, Clock clock, Function<CreateContainerCmd, String> maker) {
     private static final Duration PACE = Duration.ofMillis(100);
     private static final int TIMED_OUT = 124;
     private static final int LINES = 20;
+    private static final int LINES_ALONE = 10_000;
 
-    /** @param data the directory that the command has to reach, if it is known */
+    /** Runs a command without a network, after {@code fill} has put files into its container. */
+    static Shell.Result alone(
+            String image, List<String> command, BiConsumer<DockerClient, String> fill, Duration timeout) {
+        DockerClient client = Engine.client();
+        Function<CreateContainerCmd, String> maker = create ->
+                create.withLabels(Owner.current().labels("check")).exec().getId();
+        CreateContainerCmd create = client.createContainerCmd(image)
+                .withEntrypoint(command)
+                .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
+        try {
+            return new OneOffContainer(client, Clock.system(), maker).execute(create, fill, timeout, LINES_ALONE);
+        } catch (DockerException e) {
+            throw new ProviderException("cannot run " + command.get(0) + ": " + EngineWords.of(e), e);
+        }
+    }
+
+    /**
+     * Runs a command with the image, user, environment, network and volumes of a container that has not been started.
+     *
+     * @param data the directory that the command has to reach, if it is known
+     */
     Shell.Result run(String container, Optional<String> data, Duration timeout, List<String> command) {
         InspectContainerResponse model = client.inspectContainerCmd(container).exec();
         requireVolume(model, data);
         ContainerConfig config = model.getConfig();
-        String id = maker.apply(client.createContainerCmd(model.getImageId())
+        CreateContainerCmd create = client.createContainerCmd(model.getImageId())
                 .withEntrypoint(command)
                 .withEnv(Objects.requireNonNullElse(config.getEnv(), new String[0]))
                 .withUser(Objects.requireNonNullElse(config.getUser(), ""))
@@ -40,8 +63,15 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
                 .withHostConfig(HostConfig.newHostConfig()
                         .withNetworkMode(model.getHostConfig().getNetworkMode())
                         .withUsernsMode(model.getHostConfig().getUsernsMode())
-                        .withVolumesFrom(new VolumesFrom(container))));
+                        .withVolumesFrom(new VolumesFrom(container)));
+        return execute(create, (engine, id) -> {}, timeout, LINES);
+    }
+
+    private Shell.Result execute(
+            CreateContainerCmd create, BiConsumer<DockerClient, String> fill, Duration timeout, int lines) {
+        String id = maker.apply(create);
         try {
+            fill.accept(client, id);
             client.startContainerCmd(id).exec();
             Supplier<InspectContainerResponse.ContainerState> state =
                     () -> client.inspectContainerCmd(id).exec().getState();
@@ -49,13 +79,13 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
             InspectContainerResponse.ContainerState last = state.get();
             Long exit = last.getExitCodeLong();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
-            GuestLog.copy(client, id, LINES, output);
+            GuestLog.copy(client, id, lines, output);
             return new Shell.Result(
                     isRunning(last) || exit == null ? TIMED_OUT : exit.intValue(),
                     output.toString(StandardCharsets.UTF_8),
                     "");
         } catch (IOException e) {
-            throw new ProviderException("the output of " + command.get(0) + " cannot be read: " + e.getMessage(), e);
+            throw new ProviderException("the output of a one-off container cannot be read: " + e.getMessage(), e);
         } finally {
             client.removeContainerCmd(id).withForce(true).exec();
         }

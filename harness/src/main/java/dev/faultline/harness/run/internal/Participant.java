@@ -10,6 +10,9 @@ import dev.faultline.harness.store.FaultsRecord;
  * If it fails, it skips the rest of them, except for the two that release resources.
  */
 public interface Participant {
+    /** Checks the settings that need no cluster, so that a mistake in them ends the run early. */
+    default void beforeCluster() {}
+
     /** Returns a provider whose nodes have what this participant needs. */
     default Provider equip(Provider provider) {
         return provider;

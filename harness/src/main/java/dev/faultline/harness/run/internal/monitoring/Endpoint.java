@@ -1,5 +1,11 @@
 package dev.faultline.harness.run.internal.monitoring;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -9,22 +15,46 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the {@code job} label of what is scraped there; empty for the default
  * @param target a node, a service or a group; empty for all nodes
+ * @param params the decoded query
  */
-record Endpoint(String job, String target, int port, String path) {
+record Endpoint(String job, String target, int port, String path, Map<String, List<String>> params) {
     private static final String NAME = "\\w[\\w.-]*";
     private static final String PATH = "(/[\\w./~-]*)?";
-    private static final Pattern SCRAPE = Pattern.compile("(?:(" + NAME + ")=)?(?:(" + NAME + "):)?(\\d{1,5})" + PATH);
+    private static final Pattern SCRAPE =
+            Pattern.compile("(?:(" + NAME + ")=)?(?:(" + NAME + "):)?(\\d{1,5})" + PATH + "(?:\\?([^\\s#]*))?");
     private static final Pattern PROMETHEUS = Pattern.compile("(" + NAME + ")(?::(\\d{1,5}))?" + PATH);
     static final int PROMETHEUS_PORT = 9090;
 
     static Endpoint ofScrape(String text) {
-        Matcher parts =
-                match("--scrape", SCRAPE, text, "[JOB=][TARGET:]PORT[/PATH], such as 2379 or web=app:8080/stats");
+        Matcher parts = match(
+                "--scrape", SCRAPE, text, "[JOB=][TARGET:]PORT[/PATH][?QUERY], such as 2379 or web=app:8080/stats");
         return new Endpoint(
                 or(parts.group(1), ""),
                 or(parts.group(2), ""),
                 port("--scrape", parts.group(3)),
-                or(parts.group(4), "/metrics"));
+                or(parts.group(4), "/metrics"),
+                params(or(parts.group(5), "")));
+    }
+
+    private static Map<String, List<String>> params(String query) {
+        Map<String, List<String>> params = new LinkedHashMap<>();
+        for (String pair : query.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()) {
+                params.computeIfAbsent(decode(parts[0]), any -> new ArrayList<>())
+                        .add(parts.length == 1 ? "" : decode(parts[1]));
+            }
+        }
+        return params;
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "--scrape: a % in the query needs two hexadecimal digits; write %25 for the sign itself", e);
+        }
     }
 
     static Endpoint ofPrometheus(String text) {
@@ -33,7 +63,8 @@ record Endpoint(String job, String target, int port, String path) {
                 "",
                 parts.group(1),
                 parts.group(2) == null ? PROMETHEUS_PORT : port("--prometheus", parts.group(2)),
-                or(parts.group(3), "").replaceFirst("/$", ""));
+                or(parts.group(3), "").replaceFirst("/$", ""),
+                Map.of());
     }
 
     private static Matcher match(String option, Pattern pattern, String text, String form) {

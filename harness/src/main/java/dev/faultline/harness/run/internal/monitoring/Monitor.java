@@ -33,6 +33,12 @@ public final class Monitor implements Participant {
                         () -> new ProviderException("provider " + provider.name() + " cannot run Prometheus", null));
     }
 
+    /** @throws MonitoringException if a rule file or an expression is wrong */
+    @Override
+    public void beforeCluster() {
+        new RuleCheck(test.monitoring()).run(image);
+    }
+
     /**
      * Returns once Prometheus watches the system.
      *

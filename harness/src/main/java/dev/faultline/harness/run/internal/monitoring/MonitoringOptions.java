@@ -25,8 +25,9 @@ import java.util.regex.Pattern;
  * The monitoring options of a test as the user gave them, and the checks that need no Prometheus.
  */
 public record MonitoringOptions(Monitoring given) {
-    /** In PromQL, a colon outside brackets and strings is part of a name, and so is not followed by a space. */
-    private static final Pattern TITLED = Pattern.compile("(?s)([^\\[{(\"'`:]+):\\s+(.+)");
+    /** A quoted string, a bracket, or a colon before a space. A quote after a letter or a digit is an apostrophe. */
+    private static final Pattern TOKEN =
+            Pattern.compile("(?s)(?<![\\p{L}\\d])([\"'`])(?:(?!\\1)[^\\\\]|\\\\.)*+\\1|[\\[\\](){}]|:\\s+(?=\\S)");
 
     /**
      * The options over the defaults of the system's file.
@@ -79,6 +80,22 @@ public record MonitoringOptions(Monitoring given) {
         return monitoring;
     }
 
+    /** @param names of all alerting rules */
+    static void requireAlerts(List<AlertObjective> objectives, List<String> names) {
+        for (AlertObjective objective : objectives) {
+            if (names.isEmpty()) {
+                throw new MonitoringException(
+                        "--objective: " + objective.metric() + " needs an alerting rule, but there is none");
+            }
+            if (objective instanceof RaisesAlert raises && !names.contains(raises.alert())) {
+                List<String> known = names.stream().distinct().toList();
+                throw new MonitoringException(
+                        String.valueOf(Words.unknown("--objective", "alerting rule", raises.alert(), known)
+                                .getMessage()));
+            }
+        }
+    }
+
     private static void requireAmong(String option, String what, String name, List<String> known) {
         if (!name.isEmpty() && !known.contains(name)) {
             throw Words.unknown(option, what, name, known);
@@ -119,6 +136,7 @@ public record MonitoringOptions(Monitoring given) {
                 throw new IllegalArgumentException("--alert-rules: " + file + " is not a readable file");
             }
         }
+        RuleFile.readAll(monitoring.alertRules());
         if (monitoring.plot().stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException("--plot: must be a PromQL expression, such as up");
         }
@@ -133,14 +151,27 @@ public record MonitoringOptions(Monitoring given) {
     /** The expressions to draw; {@code up} if the user names none. */
     static List<Plot> plots(Monitoring monitoring) {
         return (monitoring.plot().isEmpty() ? List.of("up") : monitoring.plot())
-                .stream()
-                        .map(text -> {
-                            Matcher titled = TITLED.matcher(text);
-                            return titled.matches()
-                                    ? new Plot(titled.group(1).strip(), titled.group(2))
-                                    : new Plot(text, text);
-                        })
-                        .toList();
+                .stream().map(MonitoringOptions::plot).toList();
+    }
+
+    /**
+     * The title ends at the first colon and space outside brackets and strings. PromQL has those only at the end of a name
+     * such as {@code node:memory:}, which has another colon.
+     */
+    private static Plot plot(String text) {
+        int depth = 0;
+        for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+            char first = text.charAt(token.start());
+            String title = text.substring(0, token.start());
+            if ("([{".indexOf(first) >= 0) {
+                depth++;
+            } else if (")]}".indexOf(first) >= 0) {
+                depth = Math.max(0, depth - 1);
+            } else if (first == ':' && depth == 0 && !title.isBlank() && !title.matches("(?s).*:\\w*")) {
+                return new Plot(title.strip(), text.substring(token.end()));
+            }
+        }
+        return new Plot(text, text);
     }
 
     static List<AlertObjective> onAlerts(List<Objective> objectives) {

@@ -14,8 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +47,10 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
         String interval = MonitoringOptions.interval(monitoring).toMillis() + "ms";
         config.putObject("global").put("scrape_interval", interval).put("evaluation_interval", interval);
         ArrayNode ruleFiles = config.putArray("rule_files");
-        for (Path file : monitoring.alertRules()) {
+        for (RuleFile file : RuleFile.readAll(monitoring.alertRules())) {
             String copy = copyOf(files.size());
             ruleFiles.add(copy);
-            files.put(copy, read(file));
+            files.put(copy, file.content());
         }
         ArrayNode jobs = config.putArray("scrape_configs");
         monitoring.scrape().forEach(text -> addJob(jobs, Endpoint.ofScrape(text), hosts, system));
@@ -77,6 +75,8 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
         String byDefault = endpoint.target().isEmpty() ? system : endpoint.target();
         ObjectNode job =
                 jobs.addObject().put("job_name", "scrape-" + jobs.size()).put("metrics_path", endpoint.path());
+        ObjectNode params = job.putObject("params");
+        endpoint.params().forEach((name, values) -> values.forEach(params.putArray(name)::add));
         ArrayNode targets = job.putArray("static_configs");
         for (Host host : hosts.named("--scrape", endpoint.target())) {
             ObjectNode target = targets.addObject();
@@ -84,14 +84,6 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
             target.putObject("labels")
                     .put("job", endpoint.job().isEmpty() ? byDefault : endpoint.job())
                     .put("instance", host.name() + ":" + endpoint.port());
-        }
-    }
-
-    private static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("--alert-rules: cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -11,8 +11,6 @@ import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
-import dev.faultline.harness.objective.internal.alert.RaisesAlert;
-import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.monitoring.Hosts.Host;
 import dev.faultline.harness.run.internal.monitoring.PrometheusApi.RuleState;
 import dev.faultline.harness.run.internal.monitoring.PrometheusApi.Target;
@@ -136,17 +134,11 @@ final class PrometheusSetup {
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElseGet(() -> guests.lastWords(container));
-            for (int i = 0; i < monitoring.alertRules().size(); i++) {
-                error = error.replace(
-                        PrometheusContainer.copyOf(i),
-                        monitoring.alertRules().get(i).toString());
-            }
-            throw new MonitoringException((monitoring.alertRules().isEmpty() ? option : "--alert-rules")
-                    + ": Prometheus does not start: " + error.replaceAll("\\s+", " "));
+            throw new MonitoringException(option + ": Prometheus does not start: " + error.replaceAll("\\s+", " "));
         }
     }
 
-    /** The line that names the mistake in a rule file is followed by many others. */
+    /** The line that names the mistake is followed by many others. */
     private static String log(Guests guests, PrometheusContainer container) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         try {
@@ -173,7 +165,8 @@ final class PrometheusSetup {
         List<String> warnings = new ArrayList<>(unscraped(targets));
         List<Rule> rules = states.stream().map(RuleState::rule).toList();
         List<Rule> alertRules = rules.stream().filter(Rule::alerting).toList();
-        requireAlerts(alertRules.stream().map(Rule::name).distinct().toList());
+        MonitoringOptions.requireAlerts(
+                objectives, alertRules.stream().map(Rule::name).toList());
         states.stream()
                 .filter(state -> !state.error().isEmpty())
                 .forEach(state -> warnings.add("the rule " + state.rule().name() + " fails: " + state.error()));
@@ -217,20 +210,6 @@ final class PrometheusSetup {
             throw new MonitoringException(option + ": " + down.get(0));
         }
         return down;
-    }
-
-    private void requireAlerts(List<String> names) {
-        for (AlertObjective objective : objectives) {
-            if (names.isEmpty()) {
-                throw new MonitoringException("--objective: " + objective.metric()
-                        + " needs an alerting rule, but Prometheus has loaded none");
-            }
-            if (objective instanceof RaisesAlert raises && !names.contains(raises.alert())) {
-                throw new MonitoringException(
-                        String.valueOf(Words.unknown("--objective", "alerting rule", raises.alert(), names)
-                                .getMessage()));
-            }
-        }
     }
 
     private static void requireValid(PrometheusApi api, Plot plot) {

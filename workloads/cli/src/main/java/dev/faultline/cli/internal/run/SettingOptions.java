@@ -181,12 +181,12 @@ final class SettingOptions {
                 repeated(
                         Setting.SCRAPE,
                         "ENDPOINT",
-                        "Starts a Prometheus that scrapes [JOB=][TARGET:]PORT[/PATH], such as 2379 (on all nodes) or"
+                        "Starts a Prometheus that scrapes [JOB=][TARGET:]PORT[/PATH][?QUERY], such as 2379 (on all nodes) or"
                                 + " app:8080. TARGET is a node, a service or a group. Repeat the option for several endpoints."),
                 repeated(
                         Setting.ALERT_RULES,
                         "FILE",
-                        "A rule file for that Prometheus. The report shows the alerts of each fault, and the"
+                        "A rule file or a PrometheusRule manifest for that Prometheus. The report shows the alerts of each fault, and the"
                                 + " objective alert:FAULT=NAME checks them. Repeat the option for several files."),
                 value(
                         Setting.SCRAPE_INTERVAL,
