@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.checkers.internal.HoldsKeys;
 import dev.faultline.checkers.model.HoldsOneValue;
 import dev.faultline.checkers.model.Model;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns operations into a {@link Problem}, leaving out crashed operations that cannot matter.
  *
- * <p>For a model that holds one value:
+ * <p>{@link UnreadWrites} does that for a model of several keys. For a model that holds one value:
  *
  * <ul>
  *   <li>A crashed operation is kept only if it puts a value that a completed operation needs, or that a kept one needs
@@ -29,7 +30,8 @@ final class Preparation {
     static <S extends Model<S>> Problem prepare(List<Operation> operations, S model) {
         return model instanceof HoldsOneValue holder
                 ? prepareValues(operations, holder)
-                : prepareAny(operations, model);
+                : prepareAny(
+                        model instanceof HoldsKeys keys ? UnreadWrites.removed(operations, keys) : operations, model);
     }
 
     /** Operations of one kind are the same to the model; an ok one was answered, a crashed one was not. */

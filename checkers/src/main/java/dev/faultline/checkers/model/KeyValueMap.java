@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Pair;
+import dev.faultline.checkers.internal.HoldsKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A key that is not there holds nil, and what is deleted may be missing. A get of nil observes that the key is not
  * there.
  */
-public final class KeyValueMap implements Model<KeyValueMap> {
+public final class KeyValueMap implements Model<KeyValueMap>, HoldsKeys {
     private final PersistentMap<Object> values;
 
     /** An empty store. */
@@ -32,8 +33,7 @@ public final class KeyValueMap implements Model<KeyValueMap> {
     @Override
     public Step<KeyValueMap> step(Operation op) {
         if (op.function().equals("delete") || op.function().equals("remove")) {
-            Object named = op.argument() == null ? op.value() : op.argument();
-            return put(named instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : key(op, named), null);
+            return put(deleted(op), null);
         }
         Object key = op.pair().first();
         Object value = op.pair().second();
@@ -55,11 +55,37 @@ public final class KeyValueMap implements Model<KeyValueMap> {
         };
     }
 
-    private static Object key(Operation delete, @Nullable Object named) {
+    @Override
+    public List<Entry> needs(Operation op) {
+        return switch (op.function()) {
+            case "get" -> op.isOk() ? entry(op, op.pair().second()) : List.of();
+            case "cas" -> entry(op, change(op).first());
+            case "append" -> entry(op, ANY);
+            default -> List.of();
+        };
+    }
+
+    @Override
+    public List<Entry> puts(Operation op) {
+        return switch (op.function()) {
+            case "put" -> entry(op, op.pair().second());
+            case "cas" -> entry(op, change(op).second());
+            case "append" -> entry(op, ANY);
+            case "delete", "remove" -> List.of(new Entry(deleted(op), null));
+            default -> List.of();
+        };
+    }
+
+    private static List<Entry> entry(Operation op, @Nullable Object value) {
+        return List.of(new Entry(op.pair().first(), value));
+    }
+
+    private static @Nullable Object deleted(Operation delete) {
+        Object named = delete.argument() == null ? delete.value() : delete.argument();
         if (named == null) {
             throw new MalformedOperation(delete + ": expected a key, or [key v]");
         }
-        return named;
+        return named instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : named;
     }
 
     private Step<KeyValueMap> put(@Nullable Object key, @Nullable Object value) {

@@ -4,12 +4,14 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.HoldsKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * instead. A register that was never written holds nil. A read of nil gives no information and is legal in every state,
  * unless nil counts as a value.
  */
-public final class MultiRegister implements Model<MultiRegister> {
+public final class MultiRegister implements Model<MultiRegister>, HoldsKeys {
     private final PersistentMap<Object> values;
 
     /** Whether a completed read of nil says that nothing was there. */
@@ -68,6 +70,23 @@ public final class MultiRegister implements Model<MultiRegister> {
             }
         }
         return next.equals(values) ? same() : to(new MultiRegister(next, nilIsValue));
+    }
+
+    @Override
+    public List<Entry> needs(Operation op) {
+        return entries(op, part -> op.isOk() && !part.isWrite && learnedSomething(part));
+    }
+
+    @Override
+    public List<Entry> puts(Operation op) {
+        return entries(op, Part::isWrite);
+    }
+
+    private static List<Entry> entries(Operation op, Predicate<Part> wanted) {
+        return parts(op).stream()
+                .filter(wanted)
+                .map(part -> new Entry(part.key, part.value))
+                .toList();
     }
 
     private boolean learnedSomething(Part read) {

@@ -1,0 +1,83 @@
+package dev.faultline.checkers.linear;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.HoldsKeys;
+import dev.faultline.checkers.internal.HoldsKeys.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Removes the crashed writes to several keys that no operation can have observed. Each of them would double the number
+ * of states that the search must rule out.
+ *
+ * <p>Every ok operation is kept. A crashed one is kept if it puts an entry that a kept operation needs, unless that
+ * operation had ended before the crashed one began. A transaction is kept or removed as a whole.
+ *
+ * <p>The verdict stays the same. An order of the kept operations is an order of all, in which the others never took
+ * effect. Conversely, take an order of all and delete the removed operations from it. The last write to a key before a
+ * kept operation that needs this key has put the needed entry, so it was kept, and the operation still finds its value.
+ */
+final class UnreadWrites {
+    private final HoldsKeys model;
+
+    /** For each entry, the latest end of a kept operation that needs it. */
+    private final Map<Entry, Integer> neededUntil = new HashMap<>();
+
+    private UnreadWrites(HoldsKeys model) {
+        this.model = model;
+    }
+
+    static List<Operation> removed(List<Operation> operations, HoldsKeys model) {
+        List<Operation> crashed =
+                operations.stream().filter(operation -> !operation.isOk()).toList();
+        if (crashed.isEmpty()) {
+            return operations;
+        }
+        UnreadWrites writes = new UnreadWrites(model);
+        operations.stream().filter(Operation::isOk).forEach(writes::keep);
+        Set<Integer> unread = writes.unread(crashed);
+        return operations.stream()
+                .filter(operation -> operation.isOk() || !unread.contains(operation.invokedRank()))
+                .toList();
+    }
+
+    /** The ranks of their invocations. A crashed compare-and-set that is kept needs a value too, hence the repetition. */
+    private Set<Integer> unread(List<Operation> crashed) {
+        List<Operation> left = crashed;
+        for (int before = -1; left.size() != before; ) {
+            before = left.size();
+            List<Operation> still = new ArrayList<>();
+            for (Operation operation : left) {
+                if (mayBeRead(operation)) {
+                    keep(operation);
+                } else {
+                    still.add(operation);
+                }
+            }
+            left = still;
+        }
+        Set<Integer> ranks = new HashSet<>();
+        left.forEach(operation -> ranks.add(operation.invokedRank()));
+        return ranks;
+    }
+
+    private void keep(Operation operation) {
+        model.needs(operation).forEach(entry -> neededUntil.merge(entry, operation.completedRank(), Math::max));
+    }
+
+    private boolean mayBeRead(Operation crashed) {
+        for (Entry put : model.puts(crashed)) {
+            int until = Math.max(
+                    neededUntil.getOrDefault(put, -1),
+                    neededUntil.getOrDefault(new Entry(put.key(), HoldsKeys.ANY), -1));
+            if (until > crashed.invokedRank() || HoldsKeys.ANY.equals(put.value())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
