@@ -67,6 +67,13 @@ record CheckOptions(
         return keyBy == null ? KeyBy.NONE : keyBy;
     }
 
+    /** What the objects hold at first; null if the user did not say. */
+    @Nullable
+    Object initialValue() {
+        String edn = initial == null ? options.get("initial") : initial;
+        return edn == null ? null : ModelOptions.initialValue(edn);
+    }
+
     ModelOptions model(String model) {
         return new ModelOptions(model, initial, nilReads, options);
     }

@@ -1,7 +1,11 @@
 package dev.faultline.checkers.catalog;
 
+import dev.faultline.checkers.history.Functions;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Origin;
+import dev.faultline.checkers.history.Replacements;
+import dev.faultline.checkers.internal.EmptyReads;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
@@ -11,6 +15,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,13 +118,36 @@ public final class ModelCheck implements Checker {
         return prepare(history, MaelstromWorkload.named(workload, levels));
     }
 
-    private PreparedCheck prepare(History history, @Nullable MaelstromWorkload workload) {
+    private PreparedCheck prepare(History recorded, @Nullable MaelstromWorkload workload) {
+        History history = inLowerCase(recorded);
         try {
-            return new PreparedCheck(request(history, workload), history);
+            return new PreparedCheck(request(history, workload), history, new EmptyReads(options.initialValue()));
         } catch (IllegalArgumentException e) {
             Verdict unknown = Verdict.unknown(String.valueOf(e.getMessage()));
-            return new PreparedCheck(CheckRequest.of(any -> unknown, UsageHints.NONE), history);
+            return new PreparedCheck(CheckRequest.of(any -> unknown, UsageHints.NONE), history, new EmptyReads(null));
         }
+    }
+
+    /** The models name their functions in lower case, but a recorder may print the constants of an enum. */
+    private static History inLowerCase(History history) {
+        if (Functions.judged(history).stream().allMatch(name -> name.equals(name.toLowerCase(Locale.ROOT)))) {
+            return history;
+        }
+        List<Operation> renamed = history.operations().stream()
+                .map(call -> new Operation(
+                        call.process(),
+                        call.function().toLowerCase(Locale.ROOT),
+                        call.argument(),
+                        call.result(),
+                        call.outcome(),
+                        call.invokedRank(),
+                        call.completedRank(),
+                        call.invokedAt(),
+                        call.completedAt(),
+                        call.node(),
+                        call.error()))
+                .toList();
+        return Replacements.in(history, renamed);
     }
 
     private CheckRequest request(History history, @Nullable MaelstromWorkload workload) {

@@ -2,10 +2,13 @@ package dev.faultline.checkers.catalog;
 
 import dev.faultline.checkers.explain.Explainer;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.EmptyReads;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,8 +18,10 @@ import java.util.function.Consumer;
 public final class PreparedCheck {
     private final CheckRequest request;
     private final History history;
+    private final EmptyReads emptyReads;
 
-    PreparedCheck(CheckRequest request, History recorded) {
+    PreparedCheck(CheckRequest request, History recorded, EmptyReads emptyReads) {
+        this.emptyReads = emptyReads;
         this.request = request;
         this.history = request.subject(recorded);
     }
@@ -43,7 +48,13 @@ public final class PreparedCheck {
      * @param early may receive an INVALID verdict before its counterexample is complete
      */
     public Finding find(Budget budget, Consumer<Verdict> early) {
-        return Substance.find(request.checker().apply(budget, early), history);
+        Finding finding = Substance.find(request.checker().apply(budget, early), history);
+        if (finding.verdict() instanceof Valid && emptyReads.showNothingStored(history.judged())) {
+            Verdict unknown = Unknown.Kind.NOTHING_TESTED.because("updates succeeded, but no read returned what another"
+                    + " operation wrote, so the history does not show that anything was stored");
+            return new Finding(finding.checker(), unknown, finding.details());
+        }
+        return finding;
     }
 
     /** Returns an explainer for violations of linearizability, or empty if another guarantee is checked. */

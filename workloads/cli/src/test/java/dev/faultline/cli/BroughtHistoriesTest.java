@@ -96,7 +96,7 @@ class BroughtHistoriesTest {
         --initial 0                               | unknown
         """)
     void the_order_of_lines_in_Plumes_format_is_no_real_time(String options, String verdict) throws IOException {
-        assertThat(told("w(7,3,1,1)\nr(8,0,2,2)\nr(7,0,2,3)\n", options.split(" ")))
+        assertThat(told("w(7,3,1,1)\nr(8,0,2,2)\nr(7,0,2,3)\nr(7,3,2,4)\n", options.split(" ")))
                 .contains("  " + verdict + "  ");
     }
 

@@ -53,7 +53,7 @@ class MaelstromRunTest {
         txn-list-append | [:strict-serializable] | STALE                                          | invalid
         txn-list-append | (:serializable)        | STALE                                          | valid
         txn-list-append | (:serializable :prefix) | STALE                                         | unknown
-        txn-rw-register | (:read-uncommitted)    | txn [[:r 1 nil] [:w 2 1]] / txn [[:r 2 nil] [:w 1 1]] | valid
+        txn-rw-register | (:read-uncommitted)    | txn [[:r 1 nil] [:w 2 1]] / txn [[:r 2 nil] [:w 1 1]] / txn [[:r 1 1]] | valid
         txn-rw-register | (:read-uncommitted)    | txn [[:w 1 1] [:r 2 1] [:w 2 2]] / txn [[:w 2 1] [:r 1 1] [:w 1 2]] | invalid
         txn-rw-register | (:serializable)        | txn [[:r 1 nil] [:w 2 1]] / txn [[:r 2 nil] [:w 1 1]] | invalid
         """)

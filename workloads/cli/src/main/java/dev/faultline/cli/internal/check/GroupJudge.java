@@ -1,7 +1,9 @@
 package dev.faultline.cli.internal.check;
 
+import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.EmptyReads;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.harness.store.TemporaryFolder;
@@ -46,7 +48,7 @@ final class GroupJudge implements BiFunction<byte[], List<byte[]>, byte[]> {
 
     private static Predicate<Operation> refusable(CheckCommand command, Ties ties) {
         if (ties.areOfTransactions()) {
-            return any -> true; // their checkers call nothing valid without a read
+            return new EmptyReads(command.initial == null ? null : Edn.parse(command.initial))::seesOthers;
         }
         Model<?> model = command.modelCheck().sequentialModel().orElseThrow();
         return operation -> model.refusable(ties.kind() == Ties.Kind.TUPLE ? operation.withoutKey() : operation);

@@ -86,6 +86,9 @@ record Judged(
                     ? Kind.VALID
                     : Kind.VACUOUS;
         }
+        if (finding.verdict() instanceof Unknown unknown && unknown.kind() == Unknown.Kind.NOTHING_TESTED) {
+            return Kind.VACUOUS;
+        }
         Map<String, Object> details = finding.details();
         if (details.isEmpty()) {
             boolean ofLimits = Set.of("known", "memory").contains(finding.checker());

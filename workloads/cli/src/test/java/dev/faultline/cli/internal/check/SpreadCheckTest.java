@@ -95,12 +95,25 @@ class SpreadCheckTest {
                 alone(0, "[:r 2 nil]"),
                 alone(1, "[:append 2 1]"),
                 alone(1, "[:r 1 nil]"),
-                alone(2, "[:r 3 nil]")));
+                alone(2, "[:r 3 nil]"),
+                alone(3, "[:append 4 1]"),
+                alone(3, "[:r 4 [1]]")));
         Told ofSessions = told("--model=list-append --consistency=strong-session-serializable", true, file);
 
         assertThat(ofSessions.code()).isEqualTo(ExitCode.INVALID);
         assertThat(ofSessions.err()).doesNotContain(WHOLE);
         assertThat(same("--model=list-append", file).code()).isEqualTo(ExitCode.VALID);
+    }
+
+    @Test
+    void transactions_that_show_nothing_stored_are_unknown_in_parts_too() throws Exception {
+        Path file = history(String.join(
+                " / ",
+                alone(0, "[:r 2 nil]"),
+                alone(1, "[:append 2 1]"),
+                alone(2, "[:append 1 1]"),
+                alone(3, "[:r 1 nil]")));
+        assertThat(same("--model=list-append", file).code()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
