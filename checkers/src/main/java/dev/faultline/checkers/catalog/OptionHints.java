@@ -1,6 +1,7 @@
 package dev.faultline.checkers.catalog;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.watch.WatchHints;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.sanity.Hint;
 import dev.faultline.checkers.sanity.Hints;
@@ -23,6 +24,7 @@ record OptionHints(String model, Map<String, String> options, KeyBy keys) {
         }
         return switch (model) {
             case "counter", "counter-bounds" -> finalReads(history);
+            case "watch" -> WatchHints.of(history);
             case "set" -> Hints.ofElements(history, keys).map(Hint::toString);
             case "set-full" ->
                 Hints.ofElements(history, keys).map(Hint::toString).or(() -> duplicates(history, invalid));

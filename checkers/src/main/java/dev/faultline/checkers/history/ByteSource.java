@@ -19,6 +19,7 @@ final class ByteSource {
 
     private static final int CAPACITY = 1 << 18;
     private static final int CAPACITY_MIN = 1 << 12;
+
     private static final int SHOWN_MAX = 40;
 
     private final InputStream in;
@@ -241,7 +242,14 @@ final class ByteSource {
         String word = new String(buffer, at, length, StandardCharsets.UTF_8);
         long atColumn = column();
         at += length;
-        return expected(line, atColumn, "a value, not " + Edn.print(shown(word)));
+        return expected(line, atColumn, wanted(word));
+    }
+
+    /** What was expected in place of a word that is no value. */
+    static String wanted(String word) {
+        boolean isTooLong = word.length() > EdnAtoms.DIGITS_MAX && word.matches("[-+]?[0-9][-+.0-9eEMN]*");
+        return (isTooLong ? "a number of at most " + EdnAtoms.DIGITS_MAX + " digits" : "a value") + ", not "
+                + Edn.print(shown(word));
     }
 
     /** Text as it can be shown in an error. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,11 @@ final class CallFields {
     private static final Set<Part> IN_INPUT =
             EnumSet.of(Part.FUNCTION, Part.KEY, Part.VALUE, Part.OLD, Part.NEW, Part.TTL, Part.LEASE, Part.PROCESS);
 
-    private static final Set<Part> FLAGS = EnumSet.of(Part.OK, Part.UNKNOWN, Part.FOUND, Part.MISSING, Part.SWAPPED);
+    private static final Set<Part> FLAGS =
+            EnumSet.of(Part.OK, Part.UNKNOWN, Part.FOUND, Part.MISSING, Part.SWAPPED, Part.COMMITTED, Part.ABORTED);
+
+    /** An HTTP status as text, such as {@code 200 OK}. */
+    private static final Pattern STATUS_LINE = Pattern.compile("[1-5]\\d\\d( .*)?");
 
     /**
      * One field.
@@ -62,6 +67,7 @@ final class CallFields {
         boolean event = false;
         boolean timed = false;
         boolean lasts = false;
+        boolean startsAtText = false;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Part part = Part.of(entry.getKey());
             Object value = entry.getValue();
@@ -70,12 +76,16 @@ final class CallFields {
                     && (value == null || CallTimes.isTime(value));
             timed |= part == Part.TIME && CallTimes.isTime(value);
             lasts |= part == Part.DURATION;
+            // The reader rejects such a time later, with a message about the time.
+            startsAtText |= part == Part.START
+                    && value instanceof String text
+                    && text.chars().anyMatch(Character::isDigit);
             if ((part == Part.TYPE || part == Part.STATUS) && "invoke".equals(EventCodec.word(value))) {
                 return false;
             }
             event |= part == Part.TYPE && CallWords.outcome(value) != null;
         }
-        return starts ? ends || !event : timed && lasts && !event;
+        return starts ? ends || !event : ((timed && lasts) || startsAtText) && !event;
     }
 
     /** The fields of a map, those with rare names last. */
@@ -108,6 +118,10 @@ final class CallFields {
             put(Part.ARGUMENT, field);
         } else if (part == Part.STATUS && value instanceof Boolean) {
             add(Part.OK, field);
+        } else if (part == Part.STATUS
+                && value instanceof String text
+                && STATUS_LINE.matcher(text).matches()) {
+            add(part, with(field, Long.valueOf(text.substring(0, 3))));
         } else if (FLAGS.contains(part) && value != null) {
             addFlag(part, field);
         } else if (part == Part.STATUS && value != null && get(part) != null) {
@@ -195,10 +209,11 @@ final class CallFields {
                 field.value);
     }
 
-    /** Ignores a field whose meaning does not apply to this call, unless it was merely left unset. */
+    /** Ignores a field whose meaning does not apply to this call, unless it was left unset or only confirms a success. */
     void ignore(Part part) {
         Field field = fields.remove(part);
-        if (field != null && !CallWords.isZero(field.value)) {
+        if (field != null
+                && (part == Part.COMMITTED ? Boolean.FALSE.equals(field.value) : !CallWords.isZero(field.value))) {
             ignore(field);
         }
     }
@@ -253,7 +268,7 @@ final class CallFields {
         if (output == null || !(output.value instanceof Map<?, ?> map)) {
             return;
         }
-        if (written.contains(map) || (mayBeValue && output.key instanceof Part.Name)) {
+        if (written.contains(map) || isWatchedWrite(map) || (mayBeValue && output.key instanceof Part.Name)) {
             return;
         }
         List<Field> inner = fieldsOf(output.name.text(), map);
@@ -276,6 +291,17 @@ final class CallFields {
                         field);
             }
         }
+    }
+
+    /** Whether a reply lists the changes of a revision. The model of watches needs it as a whole. */
+    static boolean isWatchedWrite(@Nullable Object reply) {
+        return reply instanceof Map<?, ?> map
+                && named(map, "changes") instanceof List
+                && named(map, "revision") != null;
+    }
+
+    private static @Nullable Object named(Map<?, ?> map, String name) {
+        return map.containsKey(name) ? map.get(name) : map.get(Keyword.of(name));
     }
 
     private static boolean isOfOutput(Field field) {
@@ -314,6 +340,9 @@ final class CallFields {
     String function() {
         Object function = spelling.function(get(Part.FUNCTION));
         boolean isName = function instanceof Keyword || function instanceof String || function instanceof Symbol;
+        if (function == null && Part.holdsSteps(path(Part.VALUE))) {
+            return "txn";
+        }
         return isName ? CallWords.function(EventCodec.word(function)) : null;
     }
 

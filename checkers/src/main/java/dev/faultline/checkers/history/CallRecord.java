@@ -64,6 +64,10 @@ final class CallRecord {
         } else if (updates && result instanceof String text && !isTrouble() && !text.equals(given())) {
             fields.ignore(Part.RESULT);
         }
+        if (reads || updates) { // Whether a commit matters for a single call depends on the system.
+            fields.ignore(Part.COMMITTED);
+            fields.ignore(Part.ABORTED);
+        }
         if (!swaps()) {
             fields.ignore(Part.OLD);
             if (updates && given() == null) {
@@ -123,6 +127,11 @@ final class CallRecord {
         }
         if (stated != null && stated != Outcome.OK) {
             return CallWords.gaveUp(status, error()) ? Outcome.INFO : stated;
+        }
+        if (is(Part.COMMITTED, false) || is(Part.ABORTED, true)) {
+            // A client that got no answer to its commit may also record that the transaction did not commit.
+            boolean unanswered = !returned || (error() != null && CallWords.isOutage(String.valueOf(error())));
+            return unanswered ? Outcome.INFO : Outcome.FAIL;
         }
         if (is(Part.OK, false)) {
             // Beside a status that says that the call was answered, the flag is a part of the answer.
@@ -254,7 +263,9 @@ final class CallRecord {
             return answer(saysAbsent() ? null : result());
         }
         Object result = fields.get(Part.RESULT);
-        return result == null || CallWords.isUpdate(function) ? asked() : result;
+        return result == null || (CallWords.isUpdate(function) && !CallFields.isWatchedWrite(result))
+                ? asked()
+                : result;
     }
 
     /** The completion's value of a read that found this. */

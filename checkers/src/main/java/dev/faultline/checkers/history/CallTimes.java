@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -27,8 +28,14 @@ final class CallTimes {
     /** From here on a whole number is what programs write for "never". */
     private static final long NEVER = Long.MAX_VALUE - 1024;
 
-    private static final Pattern DATE = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.,]\\d+)?)?( ?([Zz]|[+-]\\d\\d:?\\d\\d))?");
+    /** What Go prints after the offset: the name of the zone, and perhaps a reading of the monotonic clock. */
+    private static final String GO_SUFFIX = "(?<=[+-]\\d{4}) ([A-Z]{3,5}|[+-]\\d{2,4})( m=[+-][\\d.]+)?";
+
+    /** Calculating with a larger exponent would take time and memory without a limit. */
+    private static final int SCALE_MAX = 400;
+
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.,]\\d+)?)?"
+            + "( ?([Zz]|UTC|GMT|[+-]\\d\\d(:?\\d\\d)?))?(" + GO_SUFFIX + ")?");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}(\\.\\d{1,30})?");
 
     private final LongArrayList wholes = new LongArrayList();
@@ -80,14 +87,16 @@ final class CallTimes {
     }
 
     /**
-     * Nanoseconds for a time that stands alone: a date, or a number, which is of seconds if it has a fraction.
+     * Nanoseconds for a time that stands alone: a date or a number.
      *
+     * @param unit the nanoseconds in the number's unit; with 0, it counts seconds if it has a fraction
      * @throws IllegalArgumentException for a time before the clock's beginning, or out of range
      */
-    static long nanos(Object time) {
+    static long nanos(Object time, long unit) {
         BigDecimal number = number(time);
         boolean whole = number.stripTrailingZeros().scale() <= 0;
-        BigDecimal nanos = whole ? number : number.movePointRight(9).setScale(0, RoundingMode.HALF_EVEN);
+        long factor = unit > 0 && !isDate(time) ? unit : whole ? 1 : BILLION;
+        BigDecimal nanos = number.multiply(BigDecimal.valueOf(factor)).setScale(0, RoundingMode.HALF_EVEN);
         if (nanos.signum() < 0 || nanos.compareTo(BigDecimal.valueOf(NEVER)) > 0) {
             throw new IllegalArgumentException("expected :time to be a number of at least 0, not " + shown(time));
         }
@@ -126,6 +135,15 @@ final class CallTimes {
         return 0;
     }
 
+    /**
+     * The nanoseconds in the unit of events whose times lie between these two. Jepsen counts nanoseconds from the start
+     * of a test, so another unit is assumed only if the times are dates in it, and all lie within one day.
+     */
+    static long unitOfEvents(long first, long last) {
+        long unit = epochUnit(BigDecimal.valueOf(first));
+        return unit > 1 && last - first < Duration.ofDays(1).toNanos() / unit ? unit : 1;
+    }
+
     private static boolean isDate(@Nullable Object time) {
         return time instanceof Tagged
                 || (time instanceof String text && DATE.matcher(text).matches());
@@ -147,19 +165,24 @@ final class CallTimes {
             return BigDecimal.valueOf(date(text));
         }
         if (isTime(time) && !(time instanceof Double odd && !Double.isFinite(odd))) {
-            return new BigDecimal(time.toString());
+            BigDecimal number = new BigDecimal(time.toString());
+            if (Math.abs((long) number.scale()) <= SCALE_MAX) {
+                return number;
+            }
         }
         throw new IllegalArgumentException(
                 "expected a time, which is a number or a date such as 2026-01-31T12:00:00.123Z, not " + shown(time));
     }
 
     private static long date(String text) {
-        String iso = text.toUpperCase(Locale.ROOT)
-                .replaceFirst(" ", "T")
+        String iso = (text.substring(0, 10) + "T" + text.substring(11))
+                .replaceFirst(GO_SUFFIX, "")
+                .toUpperCase(Locale.ROOT)
+                .replaceFirst("UTC|GMT", "Z")
                 .replace(" ", "")
                 .replace(',', '.');
         try {
-            Instant instant = iso.matches(".*(Z|[+-]\\d\\d:?\\d\\d)")
+            Instant instant = iso.matches(".*(Z|[+-]\\d\\d(:?\\d\\d)?)")
                     ? OffsetDateTime.parse(iso.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
                             .toInstant()
                     : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);

@@ -19,7 +19,7 @@ final class EdnAtoms {
     private static final Pattern RATIO = Pattern.compile("[+-]?[0-9]+/[0-9]+");
 
     /** A number longer than this is an attack, not a measurement: parsing it would take quadratic time. */
-    private static final int DIGITS_MAX = 1000;
+    static final int DIGITS_MAX = 1000;
 
     private EdnAtoms() {}
 

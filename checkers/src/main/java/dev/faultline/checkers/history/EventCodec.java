@@ -33,6 +33,7 @@ final class EventCodec {
     static Event fromMap(Map<?, ?> map, Spelling spelling) {
         Map<Object, @Nullable Object> extra = new LinkedHashMap<>();
         Map<Part, @Nullable Object> others = Map.of();
+        long timeUnit = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Object key = entry.getKey();
             boolean known = INDEX.equals(key)
@@ -51,6 +52,9 @@ final class EventCodec {
                 }
                 if (part != null && !Part.name(key).isRare()) {
                     others = others.isEmpty() ? new EnumMap<>(Part.class) : others;
+                    timeUnit = part == Part.TIME && others.get(part) == null
+                            ? Part.name(key).nanos()
+                            : timeUnit;
                     others.putIfAbsent(part, entry.getValue());
                 }
             }
@@ -65,7 +69,7 @@ final class EventCodec {
                 process(whole(map.containsKey(PROCESS) ? map.get(PROCESS) : others.get(Part.PROCESS))),
                 function,
                 map.containsKey(VALUE) ? map.get(VALUE) : value(type, function, others),
-                time(map.containsKey(TIME) ? map.get(TIME) : others.get(Part.TIME)),
+                map.containsKey(TIME) ? time(map.get(TIME), 0) : time(others.get(Part.TIME), timeUnit),
                 map.containsKey(ERROR) || !spelling.fields().containsKey("error")
                         ? map.get(ERROR)
                         : others.get(Part.ERROR),
@@ -80,7 +84,7 @@ final class EventCodec {
         if (type == EventType.INVOKE) {
             return others.get(Part.ARGUMENT);
         }
-        return CallWords.isRead(function) ? others.getOrDefault(Part.RESULT, others.get(Part.RESPONSE)) : null;
+        return CallWords.isRead(word(function)) ? others.getOrDefault(Part.RESULT, others.get(Part.RESPONSE)) : null;
     }
 
     /** Some writers of JSON put every number as {@code 7.0}. */
@@ -154,14 +158,19 @@ final class EventCodec {
                 "expected :" + key + " to be a whole number of at least 0, not " + shown(number));
     }
 
-    /** A number with a fraction is of seconds, as many clocks tell them; a date is as good. */
-    private static long time(@Nullable Object time) {
+    /**
+     * The nanoseconds of a number or a date.
+     *
+     * @param unit the nanoseconds in the unit that the field's name states, or 0
+     */
+    private static long time(@Nullable Object time, long unit) {
         Object whole = whole(time);
-        boolean clock = whole instanceof Double
+        boolean clock = (unit > 1 && whole instanceof Long number && number >= 0)
+                || whole instanceof Double
                 || whole instanceof BigDecimal
                 || whole instanceof Tagged
                 || whole instanceof String;
-        return whole != null && clock && CallTimes.isTime(whole) ? CallTimes.nanos(whole) : number(whole, "time");
+        return whole != null && clock && CallTimes.isTime(whole) ? CallTimes.nanos(whole, unit) : number(whole, "time");
     }
 
     /** Prints the event as one line of Jepsen's format, without the line's end. */

@@ -100,6 +100,22 @@ final class EventColumns {
         return times == null ? -1 : times[rank];
     }
 
+    /** If the times count seconds or milliseconds since 1970, converts them to nanoseconds since the first event. */
+    void convertEpochTimes() {
+        long[] all = times == null ? new long[0] : times;
+        long first = Long.MAX_VALUE;
+        long last = -1;
+        int count = Math.min(size, all.length);
+        for (int rank = 0; rank < count; rank++) {
+            first = all[rank] < 0 ? first : Math.min(first, all[rank]);
+            last = Math.max(last, all[rank]);
+        }
+        long unit = last < 0 ? 1 : CallTimes.unitOfEvents(first, last);
+        for (int rank = 0; unit > 1 && rank < count; rank++) {
+            all[rank] = all[rank] < 0 ? -1 : (all[rank] - first) * unit;
+        }
+    }
+
     long index(int rank) {
         return indices == null ? rank : indices[rank];
     }

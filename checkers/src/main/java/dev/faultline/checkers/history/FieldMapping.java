@@ -57,9 +57,9 @@ final class FieldMapping {
         return unseen.isEmpty() ? null : unseen.iterator().next();
     }
 
-    /** The record with a {@link Part.Name} as the key of each field whose meaning the spelling changes. */
+    /** The record with a {@link Part.Name} as the key of each field whose meaning the spelling changes, and with statuses translated. */
     Map<?, ?> call(Map<?, ?> record) {
-        if (mapped.isEmpty()) {
+        if (mapped.isEmpty() && spelling.statuses().isEmpty()) {
             return record;
         }
         Map<@Nullable Object, @Nullable Object> renamed = new LinkedHashMap<>();
@@ -79,6 +79,7 @@ final class FieldMapping {
             boolean replaced = mapped.contains(name.part()) && !(field.getValue() instanceof Map);
             renamed.put(replaced ? new Part.Name(name.text(), null, 0, false) : field.getKey(), field.getValue());
         }
+        renamed.replaceAll((key, value) -> spelling.status(Part.of(key), value));
         return renamed;
     }
 

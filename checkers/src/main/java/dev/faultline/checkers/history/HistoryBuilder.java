@@ -195,6 +195,10 @@ public final class HistoryBuilder {
         return columns.size();
     }
 
+    void convertEpochTimes() {
+        columns.convertEpochTimes();
+    }
+
     List<String> unreadFields() {
         return UnreadFields.of(columns, details, values, processes);
     }

@@ -56,7 +56,8 @@ final class HistoryReader {
     private HistoryReader(InputStream in, String file, long bytes, Set<String> ignored, Spelling spelling)
             throws IOException {
         this.ahead = new ReadAhead(TabbedText.of(PlainText.of(in)));
-        this.source = new ByteSource(ahead, file, bytes);
+        // The size of a compressed file says little about the buffer that its text needs.
+        this.source = new ByteSource(ahead, file, file.endsWith(".gz") ? Integer.MAX_VALUE : bytes);
         this.builder = new HistoryBuilder(ignored);
         this.bytes = bytes;
         this.spelling = spelling;
@@ -137,6 +138,9 @@ final class HistoryReader {
     }
 
     private History finish() {
+        if (calls == null && !(parser instanceof EdnParser)) { // EDN is Jepsen's format, which has nanoseconds.
+            builder.convertEpochTimes();
+        }
         Origin.Format format = isPlume ? Origin.Format.PLUME : Origin.Format.EVENTS;
         Origin origin = calls == null ? new Origin(format, builder.unreadFields(), spelling, null) : calls.origin();
         Set<String> ignored = new LinkedHashSet<>(origin.ignoredFields());

@@ -263,12 +263,24 @@ final class JsonParser implements ValueParser {
             throw ValueParser.noEvent(value);
         }
         Map<@Nullable Object, @Nullable Object> event = new LinkedHashMap<>();
-        object.forEach((key, part) -> {
+        boolean hasColons = object.get("type") instanceof String type && type.startsWith(":");
+        object.forEach((key, written) -> {
             String name = String.valueOf(key);
+            Object part = hasColons ? withKeywords(written) : written;
             Object named = part instanceof String word && isKeyword(name, word) ? keyword(word) : part;
             event.put(keyword(name), named);
         });
         return event;
+    }
+
+    /** Reads each string such as {@code ":ok"} as a keyword, for recorders that write keywords in that way. */
+    private static @Nullable Object withKeywords(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            return Edn.normal(list.stream().map(JsonParser::withKeywords).toList());
+        }
+        return value instanceof String text && text.startsWith(":") && Keyword.isValid(text.substring(1))
+                ? keyword(text.substring(1))
+                : value;
     }
 
     /** The keyword of that name, or the name where there can be none. */

@@ -63,6 +63,10 @@ enum Part {
 
     /** A flag that says whether a compare-and-set wrote. */
     SWAPPED("swapped applied casapplied casok cassuccess", ""),
+
+    /** Flags that say whether a transaction took effect, in either direction. */
+    COMMITTED("committed", ""),
+    ABORTED("aborted rolledback", ""),
     ERROR("error err exception errormessage", "errmsg errormsg errorcode"),
     TIME("time timestamp ts", ""),
     KEY("key", "k"),
@@ -156,6 +160,11 @@ enum Part {
             }
         }
         return known;
+    }
+
+    /** Whether a field of this name holds the steps of a transaction, so that its record needs no function. */
+    static boolean holdsSteps(String name) {
+        return name.equalsIgnoreCase("ops") || name.equalsIgnoreCase("steps");
     }
 
     /** The letters and digits of a text, in lower case. */

@@ -8,14 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a file names fields and functions, where the reader cannot know it.
+ * How a file names fields, functions and statuses, where the reader cannot know it.
  *
  * @param fields by meaning, which is one of {@link #MEANINGS}, the name of the field: {@code end} to {@code t1}. Dots lead into
  *     maps and lists, as in {@code output.value} or {@code args.0}. An empty name says that no field has this meaning. {@code absent} has
  *     no name but texts, separated by {@code |}: a read whose error contains one of them found no value
  * @param functions by the name or number in the file, the function that it stands for: {@code 0} to {@code get}
+ * @param statuses by the status or event type in the file, what it means: {@code ok}, {@code fail}, {@code info},
+ *     {@code absent} or {@code invoke}
  */
-public record Spelling(Map<String, String> fields, Map<String, String> functions) {
+public record Spelling(Map<String, String> fields, Map<String, String> functions, Map<String, String> statuses) {
     /** What a field can mean. */
     public static final List<String> MEANINGS = List.of(
             "client",
@@ -33,6 +35,8 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
             "unknown",
             "found",
             "swapped",
+            "committed",
+            "aborted",
             "error",
             "ttl",
             "lease",
@@ -43,13 +47,15 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
 
     static final String ABSENT = "absent";
 
+    private static final List<String> STATUSES = List.of("ok", "fail", "info", ABSENT, "invoke");
+
     /** Only the names that the reader knows. */
     public static final Spelling USUAL = new Spelling(Map.of(), Map.of());
 
     /**
      * Copies the maps.
      *
-     * @throws IllegalArgumentException for an unknown meaning, or a function without a name
+     * @throws IllegalArgumentException for an unknown meaning or status, or a function without a name
      */
     public Spelling {
         Map<String, String> lowered = new LinkedHashMap<>();
@@ -66,19 +72,42 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
             }
             lowered.put(EventCodec.word(function.getKey()), function.getValue().strip());
         }
+        Map<String, String> meant = new LinkedHashMap<>();
+        statuses.forEach((recorded, status) -> {
+            if (!STATUSES.contains(status)) {
+                throw new IllegalArgumentException("status: \"" + recorded + "\" must stand for one of "
+                        + String.join(", ", STATUSES) + ", not \"" + status + "\"");
+            }
+            meant.put(EventCodec.word(recorded), status);
+        });
+        statuses = Collections.unmodifiableMap(meant);
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
         functions = Collections.unmodifiableMap(lowered);
     }
 
+    /** Creates a spelling that renames no statuses. */
+    public Spelling(Map<String, String> fields, Map<String, String> functions) {
+        this(fields, functions, Map.of());
+    }
+
     /** Whether it adds nothing to the names that the reader knows. */
     public boolean isUsual() {
-        return fields.isEmpty() && functions.isEmpty();
+        return fields.isEmpty() && functions.isEmpty() && statuses.isEmpty();
     }
 
     /** Whether a read with this error found no value. */
     boolean meansAbsent(String error) {
         return Arrays.stream(fields.getOrDefault(ABSENT, "").split("\\|", -1))
                 .anyMatch(text -> !text.isBlank() && EventCodec.word(error).contains(EventCodec.word(text)));
+    }
+
+    /** The value of a field, with a status or an event type translated. A field {@code type} may also hold a function. */
+    @Nullable
+    Object status(@Nullable Part part, @Nullable Object recorded) {
+        boolean isStatus =
+                part == Part.STATUS || (part == Part.TYPE && !functions.containsKey(EventCodec.word(recorded)));
+        String meant = isStatus ? statuses.get(EventCodec.word(recorded)) : null;
+        return meant == null ? recorded : meant;
     }
 
     /** The function that a name or number in the file stands for. */

@@ -22,8 +22,8 @@ final class TableParser implements ValueParser {
     /** Titles and the like above the names of the columns. */
     private static final int LINES_ABOVE_MAX = 10;
 
-    /** Longer than any line of names. */
-    private static final int LINE_MAX = 4096;
+    /** The names of the columns must end within this many bytes. */
+    private static final int HEADER_MAX = 1 << 16;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9]+,[0-9]+");
@@ -84,8 +84,9 @@ final class TableParser implements ValueParser {
     /** A parser of the rows, if the text begins as a table of calls or events; nothing is consumed else. */
     static @Nullable TableParser of(ByteSource source, FieldMapping mapping) throws IOException {
         source.fillUp();
-        String beginning = new String(
-                source.buffer, source.at, Math.min(source.limit - source.at, LINE_MAX), StandardCharsets.UTF_8);
+        int length = Math.min(source.limit - source.at, HEADER_MAX);
+        boolean isCut = length == HEADER_MAX || !source.ended();
+        String beginning = new String(source.buffer, source.at, length, StandardCharsets.UTF_8);
         if (beginning.isBlank() || "{[(".indexOf(beginning.stripLeading().charAt(0)) >= 0) {
             return null;
         }
@@ -95,6 +96,9 @@ final class TableParser implements ValueParser {
             for (char separator : new char[] {',', ';', '\t'}) {
                 TableParser parser = new TableParser(source, separator, end, names(lines[line], separator), mapping);
                 if (parser.isOfCalls()) {
+                    if (line == lines.length - 1 && isCut) {
+                        throw source.expected("the names of the columns to end within " + length + " bytes");
+                    }
                     for (int above = 0; above <= line; above++) {
                         if (above < line && parser.isRow(lines[above])) {
                             throw source.expected(
@@ -150,7 +154,8 @@ final class TableParser implements ValueParser {
     /** Whether the columns tell of functions, and of times or types. */
     private boolean isOfCalls() {
         boolean function = parts.contains(Part.FUNCTION) || (parts.contains(Part.TYPE) && parts.contains(Part.START));
-        return function && (parts.contains(Part.TYPE) || parts.contains(Part.STATUS) || hasWholeCalls());
+        return (function || names.stream().anyMatch(Part::holdsSteps))
+                && (parts.contains(Part.TYPE) || parts.contains(Part.STATUS) || hasWholeCalls());
     }
 
     /** A bracket begins a cell here, and no vector of events. */
@@ -212,9 +217,9 @@ final class TableParser implements ValueParser {
                         1, 1, "each column once, but " + Edn.print(ByteSource.shown(name)) + " appears twice");
             }
             if (!name.isEmpty()) {
-                row.put(name, isTime[i] ? time(cells.get(i), line, column) : value(cells.get(i)));
+                row.put(name, isTime[i] ? time(cells.get(i), line, column) : value(cells.get(i), line, column));
             } else if (i > 0 && !cells.get(i).isEmpty()) { // A first column without a name numbers the rows.
-                row.put("column-" + (i + 1), value(cells.get(i)));
+                row.put("column-" + (i + 1), value(cells.get(i), line, column));
             }
         }
         return row;
@@ -282,15 +287,21 @@ final class TableParser implements ValueParser {
                     "a time with all its digits, not " + cell + ", which a spreadsheet may have shortened");
         }
         boolean decimal = separator != ',' && DECIMAL_COMMA.matcher(cell).matches();
-        return value(decimal ? cell.replace(',', '.') : cell);
+        return value(decimal ? cell.replace(',', '.') : cell, line, column);
     }
 
-    private static @Nullable Object value(String cell) {
+    private @Nullable Object value(String cell, long line, long column) {
         if (!cell.isEmpty() && Character.isLetter(cell.charAt(0)) && cell.length() > 5) {
             return cell;
         }
         if (NUMBER.matcher(cell).matches()) {
             Object number = EdnAtoms.atom(cell);
+            if (number == EdnAtoms.NONE) {
+                throw source.expected(line, column, ByteSource.wanted(cell));
+            }
+            if (number instanceof Double decimal && decimal.isInfinite()) {
+                return cell; // It is an ID such as 4e812345678, and two such IDs must not become equal.
+            }
             return number instanceof Double decimal && decimal.longValue() == decimal
                     ? (Object) decimal.longValue()
                     : number;

@@ -97,7 +97,16 @@ final class Wrapper {
     }
 
     private boolean isAtList(@Nullable Object key) throws IOException {
-        return parser.skipBlank() == '[' && HOLDERS.contains(EventCodec.word(key));
+        return parser.skipBlank() == '[' && HOLDERS.contains(EventCodec.word(key)) && !isAtSteps();
+    }
+
+    /** Whether the list that begins here holds lists, as the {@code ops} of a transaction do. */
+    private boolean isAtSteps() {
+        int next = source.at + 1;
+        while (next < source.limit && Character.isWhitespace(source.buffer[next])) {
+            next++;
+        }
+        return next < source.limit && source.buffer[next] == '[';
     }
 
     private boolean beginsWithMap() throws IOException {

@@ -37,6 +37,9 @@ final class UnwrittenValues {
             "time.?out|timed|deadline|unavailable|connect|closed|reset|broken|socket|network|unknown|interrupt|cancel",
             Pattern.CASE_INSENSITIVE);
 
+    /** Parsing a longer text as a number would take quadratic time. */
+    private static final int NUMBER_LENGTH_MAX = 1000;
+
     private UnwrittenValues() {}
 
     static Optional<Hint> hint(Suspect suspect) {
@@ -216,8 +219,10 @@ final class UnwrittenValues {
     private static String plain(Object value) {
         String text = value instanceof Keyword keyword ? keyword.name() : String.valueOf(value);
         try {
-            return new BigDecimal(text).stripTrailingZeros().toPlainString();
-        } catch (NumberFormatException e) {
+            return text.length() > NUMBER_LENGTH_MAX
+                    ? text
+                    : new BigDecimal(text).stripTrailingZeros().toString();
+        } catch (NumberFormatException | ArithmeticException e) {
             return text;
         }
     }

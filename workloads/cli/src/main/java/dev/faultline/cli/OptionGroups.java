@@ -34,7 +34,7 @@ final class OptionGroups {
 
     private static final String OF_CHECK = """
         Model: --model --option --consistency --key-by --nil-reads --initial
-        Input: --field --function --ignore
+        Input: --field --function --status --ignore
         Limits and execution: --time-limit --memory --algorithm --master --conf
         Output: --explain --json --junit --summary
         """;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that are known to have happened, by revision. A revision that is not here is no gap: it may belong to
- * another key, or to a write that no client observed. In all methods, a null key means all keys.
+ * another key, or to a write that no client observed. In all methods, a null key means all keys, and a {@link Prefix} the keys that it matches.
  */
 final class ChangeLog {
     private final NavigableMap<Long, List<Change>> all = new TreeMap<>();
@@ -21,14 +21,31 @@ final class ChangeLog {
     /** By key, the sorted revisions for {@link #count}. A view of a tree would take linear time to count them. */
     private final Map<@Nullable Object, long[]> revisions = new HashMap<>();
 
+    private final Map<Prefix, NavigableMap<Long, List<Change>>> byPrefix = new HashMap<>();
+
     void add(Change change) {
+        byPrefix.clear();
         revisions.clear();
         all.computeIfAbsent(change.revision(), revision -> new ArrayList<>(1)).add(change);
         byKey.computeIfAbsent(change.key(), key -> new TreeMap<>()).put(change.revision(), List.of(change));
     }
 
     private NavigableMap<Long, List<Change>> of(@Nullable Object key) {
+        if (key instanceof Prefix prefix) {
+            return byPrefix.computeIfAbsent(prefix, this::matching);
+        }
         return key == null ? all : byKey.getOrDefault(key, Collections.emptyNavigableMap());
+    }
+
+    private NavigableMap<Long, List<Change>> matching(Prefix prefix) {
+        NavigableMap<Long, List<Change>> matching = new TreeMap<>();
+        byKey.forEach((key, changes) -> {
+            if (prefix.matches(key)) {
+                changes.forEach((revision, change) -> matching.computeIfAbsent(revision, none -> new ArrayList<>(1))
+                        .addAll(change));
+            }
+        });
+        return matching;
     }
 
     List<Change> at(long revision, @Nullable Object key) {

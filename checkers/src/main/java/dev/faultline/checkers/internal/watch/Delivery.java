@@ -69,7 +69,7 @@ final class Delivery {
 
     private @Nullable Violation misplaced(Change event) {
         Operation poll = event.source();
-        if (watch.key != null && !watch.key.equals(event.key())) {
+        if (!watch.covers(event.key())) {
             return violation("only watched keys", poll, "delivered " + event.words());
         }
         if (event.revision() < lastEvent) {

@@ -16,10 +16,24 @@ record Fields(Operation operation) {
     @Nullable
     Object get(String name) {
         if (operation.value() instanceof Map<?, ?> map) {
-            Object found = map.get(Keyword.of(name));
-            return found != null ? found : map.get(name);
+            return entry(map, name);
         }
         throw expected("a map with :" + name, operation.value());
+    }
+
+    private static @Nullable Object entry(Map<?, ?> map, String name) {
+        Object found = map.get(Keyword.of(name));
+        return found != null ? found : map.get(name);
+    }
+
+    /** What a watch is on: {@code {:prefix "text"}} becomes a {@link Prefix}, and anything else stays as it is. */
+    @Nullable
+    Object keyOrPrefix(@Nullable Object part) {
+        Object prefix = part instanceof Map<?, ?> map ? entry(map, "prefix") : null;
+        if (prefix != null && !(prefix instanceof String)) {
+            throw expected("a string as the prefix", prefix);
+        }
+        return prefix instanceof String text ? new Prefix(text) : part;
     }
 
     List<?> list(@Nullable Object part) {

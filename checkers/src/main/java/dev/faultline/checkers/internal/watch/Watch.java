@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One watch, with all responses that it received. */
@@ -24,7 +25,7 @@ final class Watch {
 
     final Operation opened;
 
-    /** Null for all keys. */
+    /** A key, a {@link Prefix}, or null for all keys. */
     final @Nullable Object key;
 
     /** Whether the client chose the start revision. */
@@ -40,7 +41,7 @@ final class Watch {
 
     private Watch(Fields fields, List<?> request, @Nullable Object createdAt) {
         opened = fields.operation();
-        key = request.get(0);
+        key = fields.keyOrPrefix(request.get(0));
         fromRevision = request.get(1) != null;
         start = fromRevision ? fields.revision(request.get(1)) : fields.revision(createdAt) + 1;
     }
@@ -98,10 +99,19 @@ final class Watch {
         return fields.list(list).stream().map(fields::change).toList();
     }
 
+    Stream<Change> events() {
+        return responses.stream().flatMap(response -> response.events().stream());
+    }
+
+    boolean covers(Object changed) {
+        return key == null || (key instanceof Prefix prefix ? prefix.matches(changed) : key.equals(changed));
+    }
+
     /** For example, "the watch of process 3 (n1) on key 2 from revision 17". */
     @Override
     public String toString() {
-        return "the watch of " + Violation.who(opened) + " on " + (key == null ? "all keys" : "key " + Edn.print(key))
+        String keys = key instanceof Prefix prefix ? "prefix " + Edn.print(prefix.text()) : "key " + Edn.print(key);
+        return "the watch of " + Violation.who(opened) + " on " + (key == null ? "all keys" : keys)
                 + (fromRevision ? " from revision " + start : " from now (revision " + start + ")");
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks a key-value store with revisions against the guarantees that etcd documents for its watches: ordered, unique,
@@ -21,7 +22,8 @@ import java.util.Set;
  *       absent keys
  *   <tr><td>{@code read}<td>{@code {:revision r :keys [event ...]}}: the last put of each key that exists
  *   <tr><td>{@code watch}<td>{@code {:watches [[key from] ...] :revisions [r ...]}}: replaces the watches of its process.
- *       A nil key means all keys, and a nil start means after the revision r at which the watch was created
+ *       A nil key means all keys, and {@code {:prefix "text"}} those that begin with the text. A nil start means after
+ *       the revision r at which the watch was created
  *   <tr><td>{@code poll}<td>{@code {:responses [[watch :events [event ...]] [watch :progress r] [watch :compacted r]]}}
  *   <tr><td>{@code compact r}<td>ignored
  * </table>
@@ -63,13 +65,10 @@ public final class WatchChecker implements Checker {
             }
         }
         List<Watch> watches = Watch.allOf(operations);
-        List<Change> events = new ArrayList<>();
-        watches.forEach(watch -> watch.responses.forEach(response -> events.addAll(response.events())));
-        List<Change> observed = new ArrayList<>(events);
-        reads.forEach(read -> observed.addAll(Revisions.keysOf(read)));
+        List<Change> events = watches.stream().flatMap(Watch::events).toList();
 
         List<Violation> violations = new ArrayList<>();
-        Attribution attribution = new Attribution(writes, observed, violations);
+        Attribution attribution = new Attribution(writes, observed(reads, watches), violations);
         Revisions revisions = new Revisions(attribution, violations);
         writes.forEach(revisions::checkWrite);
         reads.forEach(revisions::checkRead);
@@ -84,6 +83,14 @@ public final class WatchChecker implements Checker {
                     + " is unknown whether their last events are late or lost; " + behind.get(0));
         }
         return events.isEmpty() ? Unknown.Kind.NOTHING_TESTED.because("no watch delivered an event") : Verdict.valid();
+    }
+
+    /** The changes that the watches delivered, and then those that the reads among the operations returned. */
+    static List<Change> observed(List<Operation> operations, List<Watch> watches) {
+        Stream<Change> read = operations.stream()
+                .filter(operation -> operation.isOk() && operation.function().equals("read"))
+                .flatMap(operation -> Revisions.keysOf(operation).stream());
+        return Stream.concat(watches.stream().flatMap(Watch::events), read).toList();
     }
 
     /** Adds the violations of the watches, and returns a sentence for each watch that lacks its last events. */

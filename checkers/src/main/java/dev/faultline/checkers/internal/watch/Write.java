@@ -30,6 +30,10 @@ record Write(Operation operation, Map<Object, @Nullable Object> requested) {
         return pairs;
     }
 
+    boolean puts(Change put) {
+        return put.value() != null && put.value().equals(requested.get(put.key()));
+    }
+
     boolean deletes(Object key) {
         return requested.containsKey(key) && requested.get(key) == null;
     }

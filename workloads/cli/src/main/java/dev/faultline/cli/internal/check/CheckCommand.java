@@ -167,7 +167,7 @@ public final class CheckCommand implements Callable<Integer> {
                 "Tells the command which field of your records has which meaning. For example, end=t1 says that t1"
                         + " holds the end time, and output=reply.data names a nested field. The"
                         + " meanings are client, op, key, value, input, output, expected, new, start, end, status, ok,"
-                        + " unknown, found, swapped, error, ttl, lease, node, type and time.",
+                        + " unknown, found, swapped, committed, aborted, error, ttl, lease, node, type and time.",
                 "absent=TEXT means that a read whose error contains TEXT found no value."
             })
     Map<String, String> fields = new LinkedHashMap<>();
@@ -178,6 +178,13 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Translates an operation name or code in your records to one that the model knows. For"
                     + " example, 0=get treats the code 0 as a get.")
     Map<String, String> functions = new LinkedHashMap<>();
+
+    @Option(
+            names = "--status",
+            paramLabel = "NAME=STATUS",
+            description = "Translates a status or an event type in your records to ok, fail, info, absent or invoke."
+                    + " For example, 0=ok treats the code 0 as a success.")
+    Map<String, String> statuses = new LinkedHashMap<>();
 
     @Option(
             names = "--time-limit",
@@ -305,7 +312,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     Spelling spelling() {
         try {
-            return new Spelling(fields, functions);
+            return new Spelling(fields, functions, statuses);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--" + e.getMessage(), e);
         }

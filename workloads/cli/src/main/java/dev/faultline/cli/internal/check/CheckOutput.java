@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.run.judge.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ public record CheckOutput(
         if (asJson) {
             out.println(broken.json());
         } else {
-            err.println(broken.message());
+            err.println(TerminalText.line(broken.message()));
         }
         return ExitCode.BAD_ARGUMENTS;
     }

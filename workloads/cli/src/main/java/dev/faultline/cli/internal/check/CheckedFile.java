@@ -11,6 +11,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.run.judge.TerminalText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,8 +73,8 @@ public record CheckedFile(
         String cause = cause();
         long tenths = Math.round(10 * (parseMillis + checkMillis)); // String.format would load locale data first
         return file + "  " + finding.verdict().word() + "  " + operations + " operations  checked in " + tenths / 10
-                + "." + tenths % 10 + " ms" + (cause == null ? "" : "  " + cut(cause))
-                + (hint == null ? "" : "  hint: " + hint);
+                + "." + tenths % 10 + " ms" + (cause == null ? "" : "  " + TerminalText.line(cut(cause)))
+                + (hint == null ? "" : "  hint: " + TerminalText.line(hint));
     }
 
     /** The same as a part of what was judged. */
@@ -215,13 +216,13 @@ public record CheckedFile(
             story.add("ignored fields: " + listed(ignoredFields)
                     + "; if one of them matters, map it with --field MEANING=NAME");
         }
+        story.replaceAll(TerminalText::line);
         return story;
     }
 
     private static String listed(List<String> fields) {
         String first = String.join(", ", fields.subList(0, Math.min(fields.size(), FIELDS_MAX)));
-        return cut(first.replaceAll("\\p{Cc}", "?"))
-                + (fields.size() > FIELDS_MAX ? " and " + (fields.size() - FIELDS_MAX) + " more" : "");
+        return cut(first) + (fields.size() > FIELDS_MAX ? " and " + (fields.size() - FIELDS_MAX) + " more" : "");
     }
 
     /** Why it is invalid; null when it is not. */

@@ -29,7 +29,6 @@ final class OtherFormats {
         {"expected the time when the call ended", "end"},
         {"expected some record to have the time", "end"},
         {"expected the result of the read", "output"},
-        {"expected the call's status", "status"},
     };
 
     /** What a file begins with, and what to do then. */
@@ -65,6 +64,9 @@ final class OtherFormats {
         if (refused.expectation().startsWith("expected the name of the function")) {
             return "--field op=NAME names the field that holds it, and --function 0=get maps a number to a function";
         }
+        if (refused.expectation().startsWith("expected the call's status")) {
+            return "--status NAME=STATUS translates a status, as in 0=ok; --field status=NAME names the field that holds it";
+        }
         for (String[] field : FIELDS) {
             if (refused.expectation().startsWith(field[0])) {
                 return "--field " + field[1] + "=NAME names the field that holds it";
@@ -84,8 +86,12 @@ final class OtherFormats {
                 && TABLE.matcher(beginning).lookingAt()) {
             return "this seems to be a table; its first line must name the columns, " + NAMES;
         }
-        boolean untyped = expectation.startsWith("expected :type ") && expectation.endsWith("not nil");
-        return untyped ? "records need known field names, " + NAMES : null;
+        if (!expectation.startsWith("expected :type ")) {
+            return null;
+        }
+        return expectation.endsWith("not nil")
+                ? "records need known field names, " + NAMES
+                : "--status NAME=STATUS translates a type, as in call=invoke";
     }
 
     private static String beginning(Path file) {

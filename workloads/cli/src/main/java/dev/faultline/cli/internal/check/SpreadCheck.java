@@ -73,7 +73,7 @@ final class SpreadCheck {
                             .orElseThrow(() -> new Indivisible(
                                     command.spelling().isUsual()
                                             ? "with this --model, --consistency and --key-by, the parts cannot be checked independently"
-                                            : "a file that needs --field or --function is not split")));
+                                            : "a file that needs --field, --function or --status is not split")));
         } catch (Indivisible e) {
             command.err.println(file + ": checked locally without splitting: " + e.getMessage());
             return here.check(file);
