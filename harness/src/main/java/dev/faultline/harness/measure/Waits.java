@@ -2,7 +2,7 @@ package dev.faultline.harness.measure;
 
 import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ClientTime;
-import dev.faultline.harness.store.internal.LatencySummary;
+import dev.faultline.harness.store.AvailabilityFigures.LatencySummary;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

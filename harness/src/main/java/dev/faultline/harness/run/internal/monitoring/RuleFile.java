@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  */
 @SuppressWarnings("ArrayRecordComponent") // Rule files are never compared.
 record RuleFile(Path source, byte[] content) {
-    private static final Pattern MANIFEST = Pattern.compile("(?m)^kind:|\\A\\s*\\{\\s*\"?(apiVersion|kind)\"?:");
+    private static final Pattern MANIFEST =
+            Pattern.compile("(?m)^(apiVersion|kind):|\\A\\s*\\{\\s*\"?(apiVersion|kind)\"?:");
     private static final Pattern RULES = Pattern.compile("(?m)^kind:\\s+[\"']?PrometheusRule\\b");
     private static final Pattern DOCUMENT_START = Pattern.compile("(?m)^(?=---(\\s|$))");
 
