@@ -5,6 +5,7 @@ import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.image.BackupCommands;
 import dev.faultline.harness.image.Systems;
@@ -15,10 +16,12 @@ import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.tls.internal.HasCertificates;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -45,7 +48,9 @@ public final class ComposeSystem {
      */
     public static Described read(Path path, String word, Map<String, String> environment) {
         try {
-            return described(path, word, environment);
+            SourceFiles sources = SourceFiles.of(path, word, environment);
+            BiFunction<String, Ports, Ports> stated = (service, ports) -> ports;
+            return described(sources, ComposeFile.read(sources, environment), environment, stated, stated);
         } catch (IllegalArgumentException e) {
             throw Secrets.mask(e);
         }
@@ -81,18 +86,25 @@ public final class ComposeSystem {
                 .toList();
     }
 
-    private static Described described(Path path, String word, Map<String, String> environment) {
-        SourceFiles sources = SourceFiles.of(path, word, environment);
-        ComposeFile file = ComposeFile.read(sources, environment);
+    /**
+     * @param reachable turns the ports that the section gives a service into those that clients and peers connect to
+     * @param awaited turns them into those of which the first must open
+     */
+    static Described described(
+            SourceFiles sources,
+            ComposeFile file,
+            Map<String, String> environment,
+            BiFunction<String, Ports, Ports> reachable,
+            BiFunction<String, Ports, Ports> awaited) {
         FileSecrets secrets = FileSecrets.of(file, sources);
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         RecordedVariables variables = UsedVariables.of(file, sources, environment, secrets);
         if (settings.client().offered() instanceof TakesOperations) {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it
         }
-        Placement places = new Placement(file.project().name(), settings.nodes(), settings.ports());
+        Placement places = placement(file, settings, reachable);
         Optional<Certificates> certificates = settings.certificates().map(given -> new Certificates(given, places));
-        Startup startup = new Startup(file, settings, places, certificates);
+        Startup startup = new Startup(file, settings, placement(file, settings, awaited), certificates);
         Function<Node, Guest> guests = node -> new ServiceGuest(places.on(node), node, certificates);
         Systems systems = builder(file.project().name(), settings, guests)
                 .members(places::member)
@@ -110,6 +122,13 @@ public final class ComposeSystem {
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(systems.build(), file.missing());
+    }
+
+    private static Placement placement(
+            ComposeFile file, FaultlineSection settings, BiFunction<String, Ports, Ports> change) {
+        Map<String, Ports> ports = new LinkedHashMap<>(settings.ports());
+        ports.replaceAll(change);
+        return new Placement(file.project().name(), settings.nodes(), ports);
     }
 
     /** A builder with those settings of the section that do not depend on what runs the containers. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,14 +48,34 @@ public final class Section {
      * @throws IllegalArgumentException with a one-line message if the file cannot be read or already has the section
      */
     public static String addTo(Path path, String name, Map<String, String> environment) {
+        String added = draft(path, name, environment, section -> {
+            throw section.wrong("already exists");
+        });
+        append(path, name, added);
+        return added;
+    }
+
+    /** Removes the section if it ends the file exactly as {@link #addTo} writes it, and returns whether it did. */
+    static boolean removeDraft(Path path, String name, Map<String, String> environment) {
+        String text = WrittenText.of(path, name);
+        String draft = laidOut(draft(path, name, environment, section -> {}), text);
+        if (text.endsWith(draft)) {
+            WrittenText.edit(path, name, all -> all.substring(0, all.length() - draft.length()));
+        }
+        return text.endsWith(draft);
+    }
+
+    /** The file with references to its variables. */
+    static Setting written(SourceFiles sources, ComposeFile file) {
+        return sources.read(file.project(), new YamlLoader(any -> text -> text));
+    }
+
+    /** @param existing gets the section that the file has already */
+    private static String draft(Path path, String name, Map<String, String> environment, Consumer<Setting> existing) {
         SourceFiles sources = SourceFiles.of(path, name, environment);
         Set<String> problems = new LinkedHashSet<>();
         ComposeFile file = ComposeFile.read(sources, environment, Optional.of(problems::add));
-        file.top().get(ComposeFile.SECTION).ifPresent(section -> {
-            throw section.wrong("already exists");
-        });
-        String before = WrittenText.of(path, name);
-        Setting written = sources.read(file.project(), new YamlLoader(any -> text -> text));
+        file.top().get(ComposeFile.SECTION).ifPresent(existing);
         // A name in lower case is usually meant for a shell in the container.
         List<String> unset = file.missing().stream()
                 .filter(variable -> variable.matches("[A-Z_\\d]{2,}"))
@@ -70,8 +91,12 @@ public final class Section {
             toDo +=
                     "  # Guess: all settings below, because files are missing. Supply them, delete this section and run init again.\n";
         }
-        String added = ComposeFile.SECTION + ":\n" + toDo + leftOut(file)
-                + Draft.of(file.services().values(), file.top(), written, before);
+        return ComposeFile.SECTION + ":\n" + toDo + leftOut(file)
+                + Draft.of(file.services().values(), file.top(), written(sources, file), WrittenText.of(path, name));
+    }
+
+    /** The section with the gap before it, and with the indentation and the line breaks of the text that it follows. */
+    private static String laidOut(String added, String before) {
         String lineBreak = before.contains("\r\n") ? "\r\n" : "\n";
         String gap = before.endsWith("\n") ? lineBreak : lineBreak + lineBreak;
         String margin = SERVICES.matcher(before)
@@ -79,7 +104,12 @@ public final class Section {
                 .map(match -> match.group(1))
                 .min(Comparator.naturalOrder())
                 .orElse("");
-        String all = (gap + added.indent(margin.length())).replaceAll("\r?\n", lineBreak);
+        return (gap + added.indent(margin.length())).replaceAll("\r?\n", lineBreak);
+    }
+
+    static void append(Path path, String name, String added) {
+        String before = WrittenText.of(path, name);
+        String all = laidOut(added, before);
         try {
             YamlFile.parse(before + all, name, text -> text).need(ComposeFile.SECTION);
         } catch (IllegalArgumentException e) {
@@ -89,10 +119,9 @@ public final class Section {
                     e);
         }
         WrittenText.append(path, name, all);
-        return added;
     }
 
-    private static String leftOut(ComposeFile file) {
+    static String leftOut(ComposeFile file) {
         List<String> names = file.top().need("services").entries().stream()
                 .filter(service -> service.get("profiles").isPresent())
                 .map(Setting::name)

@@ -3,8 +3,6 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,10 +23,6 @@ class InitEvidenceTest extends SmallProject {
         a balancer whose image is built elsewhere | lb: {image: me/shop-haproxy}, app: {image: me/shop} \
           | ../haproxy/Dockerfile >> FROM haproxy ~ COPY h.cfg /etc/ ;; ../haproxy/h.cfg >> listen a ~ bind :80 ~ server a app:5001 \
           | nodes: [app] port: 5001
-        the port of a framework | lb: {image: nginx, depends_on: [app]}, app: {build: app} \
-          | app/Dockerfile >> FROM python ~ CMD uvicorn main:app | port: 8000
-        a program that is mounted | site: {build: php, ports: [80], volumes: ['./www:/var/www/html']}, data: {image: mysql}, \
-          other: {image: redis} | php/Dockerfile >> FROM php ;; www/index.php >> $host = 'data'; | calls: [data]
         nginx with PHP in one container | nginx: {build: ., ports: [80]}, db: {image: postgres} \
           | Dockerfile >> FROM nginx ~ RUN apt-get install php-fpm | client: http://
         Vault's listener | v: {image: vault, volumes: ['./v.hcl:/v.hcl']} \
@@ -66,59 +60,9 @@ class InitEvidenceTest extends SmallProject {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        a location in a location | location / { proxy_pass http://front; location /api/ { proxy_pass http://api/; } } \
-          | app.get('/items', list) | {port}/api/items END
-        only the front end has a known page | location / { proxy_pass http://front; } location /api/ { proxy_pass http://api; } \
-          | app.post('/api/items', add) | find one. client: http://{host}:{port}{path}
-        a prefix that needs its slash | location /api { rewrite /api(.*) $1 break; proxy_pass http://api; } \
-          | app.get('/', list) | {port}/api/ END
-        a page for errors | location / { proxy_pass http://api; error_page 404 @other; } location @other { proxy_pass http://front; } \
-          | app.get('/items', list) | {port}/items END
-        the browser calls the API | location / { proxy_pass http://front; } location /api/ { proxy_pass http://api; } \
-          | app.get('/api/items', list) | nodes: [front] port: 80 client:
-        """)
-    void the_probe_passes_the_front_end(String rule, String locations, String code, String expected)
-            throws IOException {
-        String services = "lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, api: {build: api, expose: [80]},"
-                + " front: {image: a/pages, expose: [80], depends_on: [api]}";
-        String files = "api/Dockerfile >> FROM node ;; api/a.js >> %s ;; n.conf >> server { %s }";
-
-        assertThat(section(services, files.formatted(code, locations))).contains(expected);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        Axum | a.rs >> let part = Router::new().route("/new", post(add)).route("/items", get(list)); ~ \
-          Router::new().nest("/api", part) | /api/items
-        Actix | a.rs >> #[get("/items")] ~ async fn list() {} ;; b.rs >> App::new().service(scope("/api").service(list)) | /api/items
-        Chi | a.go >> r.Route("/api", func(r chi.Router) { ~ r.Get("/items", list) ~ }) | /api/items
-        Gin | a.go >> func Add(r *gin.RouterGroup) { ~ r.GET("/items", list) ~ } ;; b.go >> v := e.Group("/v1") ~ Add(v) | /v1/items
-        Flask | a.py >> app.add_url_rule("/items", "items", show) | /items
-        Flask in a class | a.py >> @self.app.route("/items") ~ def f(): | /items
-        Laravel's default | routes/api.php >> Route::get('items', $f); | /api/items
-        Laravel's provider | routes/api.php >> Route::get('items', $f); ;; \
-          app/P.php >> Route::prefix('api')->middleware('api')->group(base_path('routes/api.php')); | /api/items
-        a further file of Laravel | routes/api/shop.php >> Route::prefix('a')->group(function () { ~ Route::get('items', $f); ~ }); ;; \
-          app/P.php >> Route::middleware('api')->prefix('v1')->group(base_path('routes/api/shop.php')); | /v1/a/items
-        Laravel's pages | routes/web.php >> Route::get('/items', $f); ;; \
-          app/P.php >> Route::middleware('web')->group(base_path('routes/web.php')); | /items
-        Laravel's groups | routes/web.php >> Route::group(['middleware' => 'auth'], function () { ~ Route::get('a', $f); ~ }); ~ \
-          Route::group(['as' => 'b', 'prefix' => 'catalogue'], function () { ~ Route::get('items', $f); ~ }); | /catalogue/items
-        Ktor | a.kt >> route("/api") { ~ get("/items") { ~ } ~ } | /api/items
-        Fastify | shop.js >> app.get('/items', list) ;; a.js >> app.register(shopRoutes, {prefix: '/api'}) | /api/items
-        """)
-    void a_route_has_the_prefix_of_what_mounts_it(String framework, String files, String path) throws IOException {
-        assertThat(section("app: {build: ., expose: [80]}", "Dockerfile >> FROM node ;; " + files))
-                .contains("{port}" + path + " END");
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         a page of the product | site: {image: wordpress} | - | {port}/wp-admin/install.php
-        a framework without a page | site: {image: php, volumes: ['./www:/var/www/html']} \
-          | www/public/index.php >> return new Kernel(); | {port}{path}
         a gateway's own page | gateway: {image: a/gw, expose: [80], healthcheck: {test: 'curl localhost/up'}}, \
-          api: {image: a/api, expose: [81]} | - | misses their outages. client: http://{host}:{port}/up
+          api: {image: a/api, expose: [81]} | - | misses outages of api. client: http://{host}:{port}/up
         a bootstrap flag without peers | galera1: {image: mariadb, command: --wsrep-new-cluster}, galera2: {image: mariadb} \
           | - | # To do: add the setting once
         a mounted script that nothing runs | m: {image: mongo, command: --replSet rs, volumes: ['./rs.sh:/rs.sh']} \
@@ -138,9 +82,6 @@ class InitEvidenceTest extends SmallProject {
         a balancer that redirects to HTTPS | lb: {image: haproxy, ports: [80, 443], volumes: ['./h.cfg:/h.cfg']}, \
           app: {image: a/app, expose: [81]} | h.cfg >> listen web ~ bind :80 ~ bind :443 ssl ~ \
           redirect scheme https if !{ ssl_fc } ~ server a app:81 | # To do: add the setting tls
-        a variable that this balancer does not read | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, \
-          app: {image: a/app, expose: [81], environment: [VIRTUAL_HOST=shop.test], healthcheck: {test: 'curl localhost/up'}} \
-          | n.conf >> server { listen 80; location /api { proxy_pass http://app:81; } } | # To do: replace {path}
         one missing key in two services | e1: &a {image: etcd, volumes: ['./a.key:/a.key']}, e2: *a \
           | - | path not found: ./a.key (in 2 places) nodes:
         """)
@@ -159,17 +100,6 @@ class InitEvidenceTest extends SmallProject {
         a health check with TLS | s: {image: a/app, expose: [81], healthcheck: {test: 'curl -k https://localhost:81/up'}} | - | client: https://
         TLS on an unusual port | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, app: {image: a/app} \
           | n.conf >> server { listen 8000 ssl; location / { proxy_pass http://app:81; } } | client: https://
-        Spring's key store | app: {build: ., expose: [81]} \
-          | application.yml >> server: ~ __port: 81 ~ __ssl: ~ ____key-store: a.p12 | client: https://
-        Spring's switch | app: {build: ., expose: [81], environment: [TLS=false]} \
-          | application.properties >> server.ssl.key-store=a.p12 ~ server.ssl.enabled=${TLS:true} | client: http://
-        a port that leads to TLS | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, app: {build: app, environment: [TLS=true]} \
-          | app/application.properties >> server.ssl.enabled=${TLS:false} ;; \
-          n.conf >> server { listen 80; location / { proxy_pass http://app:81; } } ~ \
-          server { listen 443 ssl; location / { proxy_pass https://app:81; } } | nodes: [lb] port: 443
-        no port that leads to TLS | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, \
-          app: {image: a/app, environment: [SERVER_SSL_ENABLED=true]} \
-          | n.conf >> server { listen 80; location / { proxy_pass http://app:81; } } | # To do: turn off the TLS of app
         a login that a step creates | c: {image: cockroach, command: start --certs-dir=/c --join c}, c-init: {image: a/client, \
           depends_on: [c], environment: [DATABASE_NAME=shop, DATABASE_USER=me, DATABASE_PASSWORD=pw]} \
           | - | {port}/shop user: me password: {service: c-init, variable: DATABASE_PASSWORD}
@@ -197,23 +127,6 @@ class InitEvidenceTest extends SmallProject {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        curl "http://localhost:8000/update" | {path}
-        curl "http://localhost:8000/items" | {port}/items END
-        curl http://localhost:8000 | {port}/ END
-        Open http://0.0.0.0:8000/items/ now. | {port}/items/ END
-        Send a GET to `http://localhost:8000/token` with the header `Tenant : 12`. | "GET /token", headers: {Tenant: "12"}}
-        curl -H "Authorization: Bearer abc" http://localhost:8000/items | {path}
-        curl http://localhost:8000/crash | {path}
-        curl http://localhost:9000/items | {path}
-        Open http://localhost:8000/admin now. | {path}
-        """)
-    void the_readme_may_show_a_request(String line, String expected) throws IOException {
-        assertThat(section("app: {image: a/app, ports: ['8000:81']}", "README.md >> " + line))
-                .contains(expected);
-    }
-
-    @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         a migration that only the README has | app: {image: a/app, expose: [81], depends_on: [db]}, db: {image: postgres} \
           | README.md >> Run python manage.py migrate first. | add the migration in README.md
@@ -237,49 +150,6 @@ class InitEvidenceTest extends SmallProject {
         assertThat(section(services, files)).contains(expected);
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        a prefix for the product | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, es: {image: elasticsearch}, kibana: {image: kibana} \
-          | n.conf >> server { location / { proxy_pass http://kibana:5601; } location /es/ { proxy_pass http://es:9200/; } } \
-          | {port}/es/_cluster/health END
-        no rule for the path | lb: {image: haproxy, volumes: ['./h.cfg:/h.cfg']}, es: {image: elasticsearch}, kibana: {image: kibana} \
-          | h.cfg >> frontend f ~ bind :80 ~ use_backend e if { path_beg /logs } ~ default_backend k ~ \
-          backend e ~ server e es:9200 ~ backend k ~ server k kibana:5601 | find one. client: http://{host}:{port}{path} END
-        a host for the product | lb: {image: traefik}, kibana: {image: kibana, labels: ['traefik.frontend.rule=Host:k.test']}, \
-          es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw], labels: ['traefik.frontend.rule=Host:es.test']} \
-          | - | probe: "GET /_cluster/health", headers: {Host: es.test}} user: elastic
-        labels only on the console | lb: {image: traefik, depends_on: [es]}, es: {image: elasticsearch}, \
-          kibana: {image: kibana, labels: ['traefik.frontend.rule=Host:k.test']} | - | client: http://{host}:{port}{path} END
-        a path with a query | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, v: {image: vault} \
-          | n.conf >> server { location = /up { proxy_pass http://v:8200/v1/sys/health; } location /a/ { proxy_pass http://v:8200/; } } \
-          | {port}/up?standbyok=true END
-        a file of Traefik | lb: {image: traefik, volumes: ['./t.yml:/t.yml']}, es: {image: elasticsearch}, kibana: {image: kibana} \
-          | t.yml >> rule: PathPrefix(/) ~ service: pages ~ services: ~ pages: ~ loadBalancer: ~ servers: ~ - url: http://kibana:5601 ~ \
-          data: ~ loadBalancer: ~ servers: ~ - url: http://es:9200 | {port}{path} END
-        a block of Caddy | lb: {image: caddy, volumes: ['./Caddyfile:/Caddyfile']}, es: {image: elasticsearch}, kibana: {image: kibana} \
-          | Caddyfile >> :80 { ~ handle_path /es/* { ~ reverse_proxy es:9200 ~ } ~ reverse_proxy { ~ to kibana:5601 ~ } ~ } \
-          | {port}/es/_cluster/health END
-        an application beside a console | lb: {image: nginx, volumes: ['./n.conf:/n.conf']}, grafana: {image: grafana}, \
-          app: {image: a/app, healthcheck: {test: 'curl localhost/up'}} \
-          | n.conf >> server { location /app/ { proxy_pass http://app:81/; } location ^~ /up { proxy_pass http://grafana:3000; } } \
-          | {port}/app/up END
-        """)
-    void the_path_of_a_product_follows_the_balancer(String rule, String services, String files, String expected)
-            throws IOException {
-        assertThat(section(services, files)).contains(expected);
-    }
-
-    @Test
-    void a_product_behind_a_host_rule_keeps_its_login() throws IOException {
-        String services = "lb: {image: traefik}, es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw],"
-                + " labels: ['traefik.frontend.rule=Host:es.test']}";
-
-        assertThat(section(services, "-")).contains("Host: es.test", "password: {service: es");
-        assertThat(ComposeSystem.read(folder.resolve("project/compose.yaml"), "compose.yaml", Map.of())
-                        .missing())
-                .isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "/incr, false",
@@ -295,10 +165,7 @@ class InitEvidenceTest extends SmallProject {
         "/posts, true"
     })
     void a_probe_changes_no_data(String path, boolean reads) throws IOException {
-        String files =
-                "Dockerfile >> FROM node ;; a.js >> app.get('%s', f) ;; README.md >> curl http://localhost:8000%s";
-
-        assertThat(section("app: {build: ., ports: ['8000:81']}", files.formatted(path, path)))
+        assertThat(section("app: {image: a/app, expose: [80], healthcheck: {test: 'curl localhost" + path + "'}}", ""))
                 .contains("{port}" + (reads ? path : "{path}") + " END");
     }
 

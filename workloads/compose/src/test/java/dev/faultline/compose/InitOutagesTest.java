@@ -15,17 +15,6 @@ class InitOutagesTest extends SmallProject {
                 .contains("Guess: the test needs none of the services that their profiles leave out: api.");
     }
 
-    @Test
-    void a_handler_that_catches_its_own_error_may_miss_the_store() throws IOException {
-        String code =
-                "@app.get('/db') ~ def check(): ~ __try: ~ ____if not conn.fetchval('SELECT 1'): ~ ______raise Bad()"
-                        + " ~ __except Exception: ~ ____return 'down'";
-        assertThat(section(
-                        "api: {build: ., ports: [80], depends_on: [db]}, db: {image: postgres}",
-                        "Dockerfile >> FROM python ;; main.py >> " + code))
-                .contains("the probe misses outages of db");
-    }
-
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         an unknown quorum | h1: &h {image: hazelcast/hazelcast}, h2: *h, h3: *h | `` | give that number. quorum: majority
@@ -49,12 +38,6 @@ class InitOutagesTest extends SmallProject {
           | Guess: the other groups need eureka only to start.
         a list of packages | api: {build: ., ports: [80], depends_on: [db]}, db: {image: mysql}, redis: {image: redis} \
           | Dockerfile >> FROM python ~ COPY pyproject.toml . ;; pyproject.toml >> dev = ["helper[mysql,redis]"] | calls: [db]
-        a gateway that names its hosts | gateway: {build: g, ports: [80]}, a: {build: a}, b: {build: b}, c: {build: c} \
-          | g/Dockerfile >> FROM node ;; g/main.js >> use("http://a:81") ~ use("http://b:82") | calls: [a, b]
-        the package of another service | api: {build: ., ports: [80], command: uvicorn shop.main:app, depends_on: [mail]}, \
-          mail: {build: ., ports: [81], command: uvicorn post.main:app}, db: {image: mysql} \
-          | Dockerfile >> FROM python ;; shop/main.py >> url = "mysql://db:3306" ;; post/main.py >> send() \
-          | port: 81 # Guess: it needs no other group.
         """)
     void a_call_is_what_requests_need(String rule, String services, String files, String expected) throws IOException {
         assertThat(section(services, files)).contains(expected);
@@ -90,11 +73,26 @@ class InitOutagesTest extends SmallProject {
         two ports in one address | z1: &z {image: zookeeper, environment: ['ZOO_SERVERS=server.1=z1:2888:3888']}, z2: *z | `` \
           | peer-ports: [2888, 3888]
         no evidence | h1: &h {image: hazelcast, ports: [5701, 8080]}, h2: *h | `` | that they publish: 8080. If they do not, set peer-ports.
-        a port for operators | kv: {build: ., ports: [6000, 7000]} | Dockerfile >> FROM golang ;; kv.yml >> admin: ~ __port: 6000 | port: 7000
+        a port for operators | kv: {image: a/kv, ports: [6000, 7000], volumes: ['./kv.yml:/kv.yml']} | kv.yml >> admin: ~ __port: 6000 | port: 7000
         a port for workers | app: {image: a/app, ports: [5000], environment: [APP_PORT=5000]}, \
           worker: {image: a/w, environment: ['TASKS=http://app:5001']} | `` | port: 5000
         """)
     void each_port_has_its_purpose(String rule, String services, String files, String expected) throws IOException {
         assertThat(section(services, files)).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postgres, /var/lib/postgresql/data, /wal, false",
+        "postgres, /var/lib/postgresql/data, /backups, true",
+        "zookeeper, /data, /datalog, false",
+        "zookeeper, /data, /logs, true",
+        "a/app, /data, /uploads, false"
+    })
+    void one_of_two_volumes_holds_all_data_only_if_the_other_is_for_something_else(
+            String image, String data, String other, boolean holdsAll) throws IOException {
+        String section = section("s: {image: %s, volumes: [%s, %s]}".formatted(image, data, other), "");
+
+        assertThat(section.contains(" data: ")).as(section).isEqualTo(holdsAll);
     }
 }

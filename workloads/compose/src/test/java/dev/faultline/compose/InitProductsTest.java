@@ -129,22 +129,4 @@ class InitProductsTest extends SmallProject {
             throws IOException {
         assertThat(section(services, files)).contains(expected);
     }
-
-    @ParameterizedTest(name = "{0} {1}")
-    @CsvSource(delimiter = '|', textBlock = """
-        resources :books | def index | /books
-        namespace :api do ~ namespace :v1 do ~ resources :books, only: [:index] ~ end ~ end | def index | /api/v1/books
-        namespace :api do ~ end ~ resources :books do ~ end | def index | /books
-        resources :books, except: %i[index] | def index | {path}
-        resources :shops do ~ resources :books ~ end | def index | {path}
-        resources :books | def show | {path}
-        resources :books | before_action :authenticate_user! ~ def index | {path}
-        """)
-    void a_resource_of_rails_has_a_list(String routes, String controller, String path) throws IOException {
-        String files = "Dockerfile >> FROM ruby ;; config/routes.rb >> Rails.application.routes.draw do ~ %s ~ end"
-                + " ;; app/controllers/books_controller.rb >> %s";
-
-        assertThat(section("app: {build: ., expose: [80]}", files.formatted(routes, controller)))
-                .contains("{port}" + path + " END");
-    }
 }

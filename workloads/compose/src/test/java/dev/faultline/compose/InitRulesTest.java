@@ -107,8 +107,6 @@ class InitRulesTest {
           m1: {image: mongo}, m2: {image: mongo} | calls: [m1, m2]
         data centers | c1: {image: consul, command: -server -datacenter=a}, c2: {image: consul, command: -server -datacenter=b} \
           | c2: nodes: [c2]
-        programs in one source tree | main: {build: web, ports: [8000]}, books: {build: web}, users: {build: web} \
-          | calls: [books, users] books: nodes: [books] port: 81 # Guess: it needs no other group.
         an address on the host | api: {image: a/api, expose: [80], environment: ['DB=host.docker.internal:5432']} | # To do: if host.docker
         a gateway without a database | gateway: {image: a/gw, expose: [8762]}, api: {image: a/api, expose: [81]} | client: http://
         an application with a tool's name | shop.test: {build: web, ports: [80], depends_on: [db]}, db: {image: mysql} | entry: shop.test
@@ -141,7 +139,6 @@ class InitRulesTest {
         PgBouncer's database | p: {image: pgbouncer, environment: [DB_NAME=shop]}, db: {image: postgres} | {port}/shop?
         Consul's agents | s: {image: consul, command: agent -server}, a: {image: consul, command: agent -join s -config-dir /c} | calls: [s]
         a directory that has no data | c: {image: mongo, command: --configsvr, volumes: [/data/db, /data/configdb]} | data: /data/configdb
-        a database that the program never names | api: {build: web, ports: [8000]}, mq: {image: rabbitmq} | without faults: mq.
         a script that a variable names | m: {image: mongo, command: --replSet rs, environment: [RUN=/setup.js], volumes: ['./setup.js:/setup.js']} \
           | port: 27017 client: mongodb://{host}:{port} END
         a login without TLS | es: {image: elasticsearch, environment: [ELASTIC_PASSWORD=pw, xpack.security.enabled=true]} \
@@ -188,8 +185,6 @@ class InitRulesTest {
         a worker that waits for its application | api: {build: web, ports: [8000]}, jobs: {build: web, command: work, depends_on: [api]} \
           | entry: api
         an image that is built by hand | a: {image: by-hand} | port: 5432
-        Traefik's dashboard | lb: {image: traefik, labels: ['traefik.frontend.rule=Host:lb.test']}, \
-          app: {image: whoami, labels: ['traefik.frontend.rule=Host:app.test']} | Host: app.test
         an application with TLS | api: {image: a/api, expose: [81], environment: [SERVER_SSL_ENABLED=true]} | client: https://
         a required variable | db: {image: postgres, environment: ['POSTGRES_PASSWORD=${PW:?}']} \
           | # To do: set these variables in .env or in the shell, unless they may be empty: PW. nodes: [db]
@@ -233,7 +228,6 @@ class InitRulesTest {
         write("all.env", "DB_HOST=db\nMQ_HOST=mq\n");
         write("p.cnf", "mysql_users = ({username=\"me\", password=\"pw\"})\n");
         write("web/Dockerfile", "FROM python\nEXPOSE 8000\n");
-        write("web/main.py", "get('http://books:81')\nget('http://users:82')\n");
         write("redis/Dockerfile", "FROM redis\nARG PASS\nRUN echo \"requirepass '$PASS'\" >> /r.conf\n");
         write(
                 "n.conf",
@@ -276,15 +270,10 @@ class InitRulesTest {
     }
 
     @Test
-    void a_dockerfiles_variables_and_the_source_code_have_ports_and_calls() throws IOException {
+    void a_dockerfiles_variables_have_its_port() throws IOException {
         write("shop/Dockerfile", "FROM node\nENV MODE=live VUE_PORT=8081\nEXPOSE $VUE_PORT\n");
-        write("shop/src/stock.js", "fetch('http://stock/items')\n// http://mail/send\n");
-        write("stock/Dockerfile", "FROM node\n");
-        write("stock/index.js", "app.listen(4001)\n");
 
-        assertThat(section("shop: {build: shop}, stock: {build: stock}, mail: {image: a/mail}"))
-                .contains("nodes: [shop] port: 8081 calls: [stock]")
-                .contains("port: 4001");
+        assertThat(section("shop: {build: shop}")).contains("nodes: [shop] port: 8081");
     }
 
     @Test

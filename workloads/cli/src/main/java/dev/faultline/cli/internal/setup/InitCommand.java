@@ -3,7 +3,9 @@ package dev.faultline.cli.internal.setup;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
+import dev.faultline.compose.ObservedSection;
 import dev.faultline.compose.Section;
+import dev.faultline.compose.internal.init.Observer;
 import dev.faultline.compose.internal.init.OpenPath;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
@@ -51,6 +53,21 @@ public final class InitCommand implements Callable<Integer> {
     boolean check;
 
     @Option(
+            names = "--observe",
+            description =
+                    "Starts the services and writes the section from what they do: their ports, their connections,"
+                            + " and which of them a GET needs while each is paused. It replaces only a section that init"
+                            + " guessed and you have not changed. The exit code is 1 if no GET needs the stores.")
+    boolean observe;
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description =
+                    "With --observe, a path to try first, such as /orders. Its GET should read stored data. May be repeated.")
+    List<String> paths = List.of();
+
+    @Option(
             names = "--schema",
             description = "Prints the JSON schema of the x-faultline section, for editors. Writes no files.")
     boolean schema;
@@ -77,6 +94,12 @@ public final class InitCommand implements Callable<Integer> {
         if (check && (schema || java != null)) {
             throw new IllegalArgumentException("--check: cannot be combined with --schema or --java");
         }
+        if (observe && (schema || java != null)) {
+            throw new IllegalArgumentException("--observe: cannot be combined with --schema or --java");
+        }
+        if (!observe && !paths.isEmpty()) {
+            throw new IllegalArgumentException("--path: applies only with --observe");
+        }
         if (java != null) {
             return project(java);
         }
@@ -90,10 +113,21 @@ public final class InitCommand implements Callable<Integer> {
         if (!values.isEmpty()) {
             throw new IllegalArgumentException("--values: applies only to a Helm chart");
         }
+        if (observe) {
+            return observe();
+        }
         if (check) {
             return check();
         }
         String added = write();
+        if (added.contains("# Guess:") || added.contains(OpenPath.PLACEHOLDER)) {
+            System.out.println("recommended: ./faultline init --observe " + file
+                    + " starts the services, and replaces these guesses with what it sees");
+        }
+        return next(added);
+    }
+
+    private int next(String added) {
         if (UNFINISHED.matcher(added).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
@@ -101,7 +135,7 @@ public final class InitCommand implements Callable<Integer> {
             SystemUnderTest system = ComposeSystem.of(file.toString());
             String run = run(system, classPath.defaultWorkload(List.of(system)).name());
             System.out.println(
-                    added.contains("# Guess:")
+                    added.contains("# Guess:") && !added.contains("# Observed: it succeeds")
                             ? "next: ./faultline init --check " + file + " to try the guesses; if it passes, " + run
                             : "next: " + run);
         }
@@ -109,8 +143,8 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private int kubernetes() throws IOException {
-        if (check) {
-            throw new IllegalArgumentException("--check: applies only to a Compose file");
+        if (check || observe) {
+            throw new IllegalArgumentException((check ? "--check" : "--observe") + ": applies only to a Compose file");
         }
         Path settings = SettingsDraft.write(file, values);
         System.out.println("written to " + settings + ":");
@@ -118,6 +152,42 @@ public final class InitCommand implements Callable<Integer> {
         System.out.println("next: check the comments in " + settings + ", then run ./faultline run --system " + file
                 + values.stream().map(each -> " --values " + each).collect(Collectors.joining()) + " --context NAME");
         return ExitCode.VALID;
+    }
+
+    private int observe() throws IOException, InterruptedException {
+        ObservedSection section = new ObservedSection(file, System.getenv(), paths);
+        List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
+        Observer observer = section.observer();
+        do {
+            int code = new StackCheck(classPath, section.trial(), services).observe(observer);
+            if (code != ExitCode.VALID) {
+                return code;
+            }
+        } while (observer.needsAnotherStart());
+        if (observer.problem().isPresent()) {
+            print("not written to " + file + ":", section.text());
+            System.out.println("FAILED  " + observer.problem().get());
+            System.out.println("next: ./faultline init --observe " + file + " --path PATH, with a path whose GET reads"
+                    + " stored data; or copy the section, and declare your requests as its client");
+            return ExitCode.INVALID;
+        }
+        if (!section.save()) {
+            print("not written to " + file + ", which has a section of yours:", section.text());
+            System.out.println(
+                    "next: copy the settings that you want, or delete your section and run this command again");
+            return check ? check() : ExitCode.VALID;
+        }
+        print("written to " + file + ":", section.text());
+        return check ? check() : next(section.text());
+    }
+
+    private static void print(String heading, String section) {
+        System.out.println(heading);
+        System.out.print(Secrets.mask(
+                section,
+                Secret.in(section).stream()
+                        .filter(found -> !found.secret().value().startsWith("$"))
+                        .toList()));
     }
 
     private int check() throws IOException, InterruptedException {
@@ -145,12 +215,7 @@ public final class InitCommand implements Callable<Integer> {
     private String write() throws IOException {
         if (Files.exists(file)) {
             String added = Section.addTo(file, file.toString(), System.getenv());
-            System.out.println("added to " + file + ":");
-            System.out.print(Secrets.mask(
-                    added,
-                    Secret.in(added).stream()
-                            .filter(found -> !found.secret().value().startsWith("$"))
-                            .toList()));
+            print("added to " + file + ":", added);
             return added;
         } else if (file.toString().matches(".*\\.ya?ml,.*")) {
             throw new IllegalArgumentException(

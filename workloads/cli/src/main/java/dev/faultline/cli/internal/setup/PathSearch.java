@@ -26,22 +26,6 @@ import java.util.Optional;
  */
 final class PathSearch {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final List<String> USUAL = List.of(
-            "/ready",
-            "/readyz",
-            "/health",
-            "/healthz",
-            "/actuator/health",
-            "/q/health",
-            "/api/health",
-            "/api/v1/health",
-            "/healthcheck",
-            "/status",
-            "/up",
-            "/ping",
-            "/",
-            "/api",
-            "/api/");
 
     private final Path file;
     private List<String> answered = List.of();
@@ -64,14 +48,18 @@ final class PathSearch {
                 system.topology(cluster.names()).entryAmong(cluster.names()).get(0));
         return !(system instanceof TakesOperations) || answers(system, first)
                 ? List.of()
-                : USUAL.stream().filter(path -> answers(system(path), first)).toList();
+                : OpenPath.USUAL.stream()
+                        .filter(path -> answers(system(path), first))
+                        .toList();
     }
 
     /** Leaves only the entry running. */
     void search(SystemUnderTest system, Cluster cluster) {
         List<String> entry = system.topology(cluster.names()).entryAmong(cluster.names());
         Node first = cluster.node(entry.get(0));
-        answered = USUAL.stream().filter(path -> answers(system(path), first)).toList();
+        answered = OpenPath.USUAL.stream()
+                .filter(path -> answers(system(path), first))
+                .toList();
         List<Node> behind = cluster.nodes().stream()
                 .filter(node -> !entry.contains(node.name()))
                 .toList();
@@ -109,7 +97,7 @@ final class PathSearch {
             return "written to " + file + ": the probe's path " + found.get();
         }
         return answered.isEmpty()
-                ? "FAILED  client: none of these paths answered: " + String.join(" ", USUAL)
+                ? "FAILED  client: none of these paths answered: " + String.join(" ", OpenPath.USUAL)
                         + "; replace {path} with one that does"
                 : "FAILED  client: these paths answer even while the services behind the entry are down: "
                         + String.join(" ", answered) + "; replace {path} with one that needs them";

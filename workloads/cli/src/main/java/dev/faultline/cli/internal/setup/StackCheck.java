@@ -3,9 +3,11 @@ package dev.faultline.cli.internal.setup;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Interrupted;
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.compose.internal.init.Observer;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.RecordedHistory;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Progress;
@@ -21,10 +23,11 @@ import dev.faultline.harness.time.Seed;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.ToIntBiFunction;
 
-/** {@code init --check}: a run of a few seconds without faults, which is not stored and ends with a report on each service. */
+/** Starts a stack for {@code init}: a run of a few seconds without faults, which is not stored. */
 final class StackCheck {
     private static final Duration LOAD = Duration.ofSeconds(5);
     private static final double RATE = 20;
@@ -75,6 +78,7 @@ final class StackCheck {
     /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
     int execute(PathSearch paths) throws InterruptedException {
         return execute(
+                true,
                 (cluster, report) -> {
                     if (workload().equals("probe")) {
                         report.suggest(paths.alternatives(test.system(), cluster));
@@ -85,7 +89,7 @@ final class StackCheck {
 
     /** Reports on the services only if they do not start, and returns 0 if a path was found. */
     int find(PathSearch paths) throws InterruptedException {
-        return execute((cluster, report) -> paths.search(test.system(), cluster), (report, folder) -> {
+        return execute(true, (cluster, report) -> paths.search(test.system(), cluster), (report, folder) -> {
             if (!report.passed()) {
                 return print(report, folder);
             }
@@ -94,13 +98,26 @@ final class StackCheck {
         });
     }
 
+    /** Hands the stack to the observer without any load, and reports on the services only if they do not start. */
+    int observe(Observer observer) throws InterruptedException {
+        return execute(
+                false,
+                (cluster, report) -> observer.observe(
+                        new Field(cluster, test.system(), test.options(), Clock.system()),
+                        console::note,
+                        Interrupted::isEnding),
+                (report, folder) -> report.passed() ? ExitCode.VALID : print(report, folder));
+    }
+
     /**
      * Runs the stack once.
      *
+     * @param load whether the client runs and each service is examined; otherwise the services only have to start
      * @param whileUp gets the running cluster if all services answered
      * @param conclusion prints the result and returns the exit code
      */
-    private int execute(BiConsumer<Cluster, StackReport> whileUp, ToIntBiFunction<StackReport, RunFolder> conclusion)
+    private int execute(
+            boolean load, BiConsumer<Cluster, StackReport> whileUp, ToIntBiFunction<StackReport, RunFolder> conclusion)
             throws InterruptedException {
         Provider provider = source.ready(test.system().image(test.options()), console);
         try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
@@ -108,12 +125,22 @@ final class StackCheck {
             StackReport report = new StackReport(test.system(), services);
             Runner runner =
                     new TestExecutor(test, provider, folder, new Steps(console), Clock.system(), false).runner();
+            AtomicBoolean started = new AtomicBoolean();
+            if (!load) {
+                runner.beforeLoad(() -> {
+                    started.set(true);
+                    runner.stop();
+                });
+            }
             runner.beforeTearDown(cluster -> {
-                if (!Interrupted.isEnding()) {
+                if (Interrupted.isEnding()) {
+                    return;
+                }
+                if (!started.get()) {
                     report.inspect(cluster);
-                    if (report.passed()) {
-                        whileUp.accept(cluster, report);
-                    }
+                }
+                if (load ? report.passed() : started.get()) {
+                    whileUp.accept(cluster, report);
                 }
             });
             return Interrupted.awaited(runner::stop, () -> {

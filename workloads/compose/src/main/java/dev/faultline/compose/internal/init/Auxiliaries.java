@@ -61,7 +61,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         if (service.command().isEmpty()) {
             return service.dockerfile().isEmpty() && service.image().matches(".*(?:systemd|sshd).*");
         }
-        return !Endpoints.has("systemctl enable (?!ssh)|\\.service\\b", service.text())
+        return !Patterns.has("systemctl enable (?!ssh)|\\.service\\b", service.text())
                 && BETWEEN_COMMANDS
                         .splitAsStream(service.command())
                         .map(String::strip)
@@ -141,7 +141,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** A server has a health check, or starts exactly like a peer that is no setup step. */
     private boolean seemsToServe(Clues service) {
-        return Endpoints.has("\nhealth \\{.*test=", service.text())
+        return Patterns.has("\nhealth \\{.*test=", service.text())
                 || services.stream()
                         .filter(other -> service.refersTo(other)
                                 && !SETUP.matcher(other.name()).find())

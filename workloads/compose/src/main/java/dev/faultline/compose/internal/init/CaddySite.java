@@ -38,7 +38,7 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
                                 use.group(1), Objects.requireNonNullElse(use.group(2), "$unknown")))))
                 .flatMap(END::splitAsStream)
                 .map(block -> String.join("\n", ConfigFiles.lines(block).toList()))
-                .filter(block -> Endpoints.has("reverse_proxy|php_fastcgi", block))
+                .filter(block -> Patterns.has("reverse_proxy|php_fastcgi", block))
                 .flatMap(block -> Stream.of(ADDRESS.matcher(block))
                         .filter(Matcher::lookingAt)
                         .map(address -> of(address, block)))
@@ -52,7 +52,7 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
                 : !"80".equals(address.group(3))
                         && (!host.isEmpty() || "443".equals(address.group(3)) || block.contains("\ntls "));
         int port = address.group(3) != null ? Integer.parseInt(address.group(3)) : secure ? 443 : 80;
-        boolean own = block.contains("\ntls ") && !Endpoints.has("\ntls \\S*[@{]", block);
+        boolean own = block.contains("\ntls ") && !Patterns.has("\ntls \\S*[@{]", block);
         boolean local = host.matches("(?:.*\\.)?(?:localhost|local|internal)|[\\d.]*");
         return new CaddySite(host.replace("*", "www"), port, secure, secure && !own && !local);
     }

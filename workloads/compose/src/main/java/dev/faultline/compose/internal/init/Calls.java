@@ -1,12 +1,8 @@
 package dev.faultline.compose.internal.init;
 
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Works out which tiers call which. Addresses in a service's settings count before {@code depends_on}. */
 record Calls(List<Tier> all, List<Clues> services) {
@@ -15,8 +11,6 @@ record Calls(List<Tier> all, List<Clues> services) {
 
     private static final Pattern DISCOVERS =
             Pattern.compile("(?m)^(?:image|name) .*(?:traefik|nginx-proxy)|docker\\.sock");
-
-    private static final Pattern PACKAGE = Pattern.compile("(?m)^command .*?[ ,](?:\\./)?([a-z]\\w*)[./][a-z]");
 
     static boolean isAnnounced(Clues service) {
         return service.says(ANNOUNCED);
@@ -41,7 +35,7 @@ record Calls(List<Tier> all, List<Clues> services) {
                 applications.stream().filter(tier -> !tier.isRegistry()).toList();
         callers.forEach(application -> linkByAddress(application, outer));
         applications.forEach(application -> linkByOrder(application, outer));
-        callers.forEach(application -> linkByCode(application, outer));
+
         balancers.forEach(this::completeBalancer);
         applications.stream().filter(Tier::isGateway).forEach(this::completeGateway);
         List<Tier> unused = uncalled(all).stream()
@@ -91,49 +85,6 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .anyMatch(tool -> application.waitsFor(tool) && tool.waitsFor(store));
     }
 
-    /** Code also has the addresses of its callers, for example as the origins that it allows. */
-    private void linkByCode(Tier tier, List<Tier> others) {
-        others.stream()
-                // Of the programs in one source tree, the one with a published port calls the others.
-                .filter(other -> !other.first().code().equals(tier.first().code())
-                        || !tier.first().service().ports().isEmpty())
-                .filter(other -> !other.isGateway() && !other.isStatic() && !other.speaksOnlyHttp())
-                .filter(other -> tier.relatesTo(other, Clues::hasInCode))
-                .filter(other -> ownCode(tier.first())
-                        .map(code -> other.members.stream().anyMatch(member -> member.isNamedIn(code)))
-                        .orElse(true))
-                .forEach(tier::call);
-    }
-
-    /** Its code without the packages that only other services start or import; empty if there are none. */
-    private Optional<String> ownCode(Clues service) {
-        List<Path> own = started(service, service.sources());
-        String imports = own.stream().map(ConfigFiles::read).collect(Collectors.joining("\n"));
-        List<Path> foreign = services.stream()
-                .filter(other -> !own.isEmpty() && other.sources().equals(service.sources()))
-                .flatMap(other -> started(other, service.sources()).stream())
-                .filter(file -> !own.contains(file))
-                .toList();
-        boolean imported = foreign.stream()
-                .map(file -> Pattern.quote(String.valueOf(file.getParent()).replaceFirst(".*/", "")))
-                .distinct()
-                .anyMatch(name -> Endpoints.has("(?:from |import |/)" + name + "\\b", imports));
-        return foreign.isEmpty() || imported
-                ? Optional.empty()
-                : Optional.of(Code.relevantLines(service.sources().stream()
-                        .filter(file -> !foreign.contains(file))
-                        .toList()));
-    }
-
-    /** The files of the package that its command names, as in {@code shop.main:app} or {@code shop/main.js}. */
-    private static List<Path> started(Clues service, List<Path> files) {
-        return service.find(PACKAGE).stream()
-                .flatMap(name -> service.dockerfile().map(file -> file.resolveSibling(name)).stream())
-                .flatMap(folder -> files.stream()
-                        .filter(file -> file.startsWith(folder.toAbsolutePath().normalize())))
-                .toList();
-    }
-
     private void completeBalancer(Tier balancer) {
         if (balancer.calls.isEmpty()) {
             uncalled(all).stream()
@@ -150,13 +101,11 @@ record Calls(List<Tier> all, List<Clues> services) {
         }
     }
 
-    /** A gateway finds the other applications through a registry. If its routes or settings name some, it calls only those. */
+    /** A gateway finds the other applications through a registry. If its settings name some, it calls only those. */
     private void completeGateway(Tier gateway) {
-        String code = gateway.first().code().toLowerCase(Locale.ROOT);
+
         boolean named = gateway.calls.stream().anyMatch(called -> called.isApplication() && !called.isRegistry());
-        boolean routed = code.contains("lb://")
-                ? !Location.discovers(gateway.first().program())
-                : named && (code.isEmpty() || all.stream().noneMatch(Tier::isRegistry));
+
         uncalled(all).stream()
                 .filter(other -> other.isApplication()
                         && !other.isStatic()
@@ -167,28 +116,22 @@ record Calls(List<Tier> all, List<Clues> services) {
                 .filter(other -> !other.name().matches("(?i).*(?:client|frontend)"))
                 .filter(other -> !other.name().matches("(?i).*(?:worker|consumer).*")
                         || !other.first().service().ports().isEmpty())
-                .filter(other -> !routed
-                        || other.isRegistry()
-                        || other.first().registeredNames().anyMatch(name -> code.contains("lb://" + name)))
+                .filter(other -> !named || other.isRegistry())
                 .forEach(gateway::assumeCall);
     }
 
-    /** The address of a database may be in a form that is not recognized, but the program then names the product. */
+    /** The only application probably uses the only store, although its settings do not have the address. */
     private void completeApplication(Tier tier, List<Tier> unused) {
-        String code = tier.first().code().toLowerCase(Locale.ROOT);
-        String program = tier.first().program().toLowerCase(Locale.ROOT);
         boolean only = all.stream()
                         .filter(other -> !other.mayBeStore() && !other.isBalancer())
                         .count()
                 == 1;
-        unused.stream()
-                .filter(store -> !tier.isStatic()
-                        && tier.calls.stream()
-                                .noneMatch(called ->
-                                        called.isStore() && (code.isEmpty() || called.product.equals(store.product))))
-                .filter(store -> code.isEmpty()
-                        ? only && unused.size() == 1 && Product.isOwnProgram(tier.first())
-                        : program.contains(store.product.map(Product::word).orElse(store.name())))
-                .forEach(tier::assumeCall);
+        if (only
+                && unused.size() == 1
+                && Product.isOwnProgram(tier.first())
+                && !tier.isStatic()
+                && tier.calls.stream().noneMatch(Tier::isStore)) {
+            tier.assumeCall(unused.get(0));
+        }
     }
 }

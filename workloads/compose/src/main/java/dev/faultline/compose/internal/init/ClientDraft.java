@@ -8,22 +8,14 @@ import java.util.regex.Pattern;
 record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private static final String PROGRAM = "[./my-client, \"{host}\", \"{port}\"]";
     private static final String SERVER = "://{host}:{port}";
-    private static final String PROBE_ONLY =
+    static final String PROBE_ONLY =
             "A URL serves only the workload probe, which checks no data. To check data, declare your requests.";
     private static final Pattern ONLY_HTTP =
             Pattern.compile("(?s)\\A(?!.*(?:mode tcp|stream ?\\{)).*(?:proxy_pass http|defaults\\n.*mode http)");
     private static final Pattern GRPC = Pattern.compile("(?s)\\A(?=.*grpc_pass)(?!.*proxy_pass)");
-    private static final Pattern WEB_SOCKET = Pattern.compile(
-            "WebSocket\\.?Server|websockets\\.serve|websocket\\.Upgrader|[\"']socket\\.io[\"']\\)|from [\"']socket\\.io[\"']");
-
-    /** Matches code that serves plain HTTP as well, although no route of it makes a probe. */
-    private static final Pattern PLAIN_HTTP = Pattern.compile(
-            "(?i)(?:get|post|use|route|HandleFunc)\\([\"'`]/(?!ws|\\w*socket)|\\.static\\(|writeHead|@(?:Get|Post)");
 
     private static final Pattern LIMIT_IN_SETTINGS = Pattern.compile(
             "\\blimit_req |(?i:\\bratelimit[.:]|rate-limiting|local_ratelimit)|\\brate_limit |deny .*http_req_rate");
-    private static final Pattern LIMIT_IN_CODE = Pattern.compile(
-            "(?i:rate[-_]?limit(?!ed)|bucket4j|slowapi|flask.limiter)|Throttler|THROTTLE_RATES|Rack::Attack|limiter\\.New|rate\\.NewLimiter");
 
     void write() {
         Tier served = guess.served();
@@ -39,8 +31,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
                     + guess.entry().name() + ".");
         } else if (known.isPresent() && !guess.hasOnlyTools()) {
             addKnown(served, needsTls(served) || isSecure() ? known.get().replace("http:", "https:") : known.get());
-        } else if (servesOnlyWebSocket(served.first())) {
-            askForProgram(served.name() + " seems to serve only WebSocket, which no built-in client speaks.");
+
         } else if (!served.isStore() && speaksHttp()) {
             addProbe();
         } else {
@@ -55,76 +46,54 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         return !otherPort && (url.startsWith("http") || !guess.entry().first().says(ONLY_HTTP));
     }
 
-    private boolean servesOnlyWebSocket(Clues server) {
-        return WEB_SOCKET.matcher(server.program()).find()
-                && !PLAIN_HTTP.matcher(server.program()).find()
-                && Probe.candidates(guess).findAny().isEmpty();
-    }
-
     private void addProbe() {
-        Tier entry = guess.entry();
-        if (entryPort().filter(port -> Routes.isDeadEnd(entry, port)).isPresent()) {
-            lines.comment("To do: turn off the TLS of " + guess.served().name() + ", or make " + entry.name()
-                    + " forward with https.");
-        }
-        if (CaddySite.of(entry.first()).filter(CaddySite::isPublic).isPresent()) {
+        Optional<CaddySite> site = CaddySite.of(guess.entry().first());
+        if (site.filter(CaddySite::isPublic).isPresent()) {
             lines.comment("To do: give Caddy a certificate with its directive tls. A test cannot get a public one.");
         }
         if (isSecure()) {
             new TlsDraft(guess.entry().first(), lines).write();
         }
         lines.comment(PROBE_ONLY);
+        askToLiftLimits();
         Optional<Probe> probe = Probe.of(guess);
-        List<String> missed = probe.map(found -> found.missed(guess)).orElse(List.of());
+        List<String> behind = guess.served().reach().stream()
+                .skip(1)
+                .filter(tier -> !tier.isRegistry() && !tier.isBalancer())
+                .map(Tier::name)
+                .toList();
         if (probe.isEmpty()) {
-            String flood =
-                    " calls a third party, which a probe would flood with requests. init --check may try that path too.";
-            Probe.candidates(guess).limit(1).forEach(skipped -> lines.comment("Guess: " + skipped.path() + flood));
-        } else if (!missed.isEmpty()) {
+            lines.warn(OpenPath.TO_DO);
+        } else if (!behind.isEmpty()) {
             lines.comment(
                     "Guess: this path may answer without the stored data. If it does, the probe misses outages of "
-                            + String.join(", ", missed) + ".");
-        } else if (probe.get().handler().need() == Handler.Need.NOTHING
-                && QuorumGuess.of(guess.served(), guess).value().equals("majority")) {
+                            + String.join(", ", behind) + ".");
+        } else if (QuorumGuess.of(guess.served(), guess).value().equals("majority")) {
             lines.comment(
                     "Guess: a node may answer this path alone. If it does, the probe misses the loss of a quorum.");
         }
-        if (probe.filter(Probe::isDoubtful).isPresent()) {
-            lines.comment(
-                    "Guess: this path needs no arguments and no login, although the source code may ask for them.");
-        }
-        if (probe.filter(Probe::isShallow).isPresent()) {
-            lines.warn(
-                    "Guess: this path needs the services behind the gateway. If the gateway answers it alone, the probe misses their outages.");
-        }
-        addHttp(
-                (isSecure() ? "https" : "http") + SERVER,
-                probe,
-                probe.map(Probe::evidence).orElse("") + ". Prefer a path that uses the database.");
-    }
-
-    /** Without a probe, the path stays open. */
-    private void addHttp(String server, Optional<Probe> probe, String assumption) {
-        for (Tier tier : guess.entry().reach()) {
-            Clues service = tier.first();
-            if (!tier.isStore()
-                    && (service.says(LIMIT_IN_SETTINGS)
-                            || LIMIT_IN_CODE.matcher(service.program()).find())) {
-                lines.comment("To do: " + tier.name() + " seems to limit the rate of requests."
-                        + " Lift the limit for the probe, or its rejections look like an outage.");
-            }
-        }
-        if (probe.isEmpty()) {
-            lines.warn(OpenPath.TO_DO);
-        }
         String path = probe.map(Probe::path).orElse(OpenPath.PLACEHOLDER);
-        String header = probe.map(Probe::header).orElseGet(() -> Probe.header(guess));
         lines.guessed(
                 "client",
-                header.isEmpty()
-                        ? server + path
-                        : "{url: \"%s\", probe: \"GET %s\", headers: {%s}}".formatted(server, path, header),
-                assumption);
+                setting(isSecure(), site.map(CaddySite::host).orElse(""), path),
+                probe.map(Probe::evidence).orElse("")
+                        + (guess.entry().isBalancer() ? ", and the balancer does not answer it itself" : "")
+                        + ". Prefer a path that uses the database.");
+    }
+
+    /** The value of the setting for one GET. An empty host needs no header. */
+    static String setting(boolean secure, String host, String path) {
+        String server = (secure ? "https" : "http") + SERVER;
+        return host.isEmpty()
+                ? server + path
+                : "{url: \"%s\", probe: \"GET %s\", headers: {Host: %s}}".formatted(server, path, host);
+    }
+
+    void askToLiftLimits() {
+        guess.entry().reach().stream()
+                .filter(tier -> !tier.isStore() && tier.first().says(LIMIT_IN_SETTINGS))
+                .forEach(tier -> lines.comment("To do: " + tier.name() + " seems to limit the rate of requests."
+                        + " Lift the limit for the probe, or its rejections look like an outage."));
     }
 
     private void askForProgram(String explanation) {
@@ -156,19 +125,14 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         }
         if (url.startsWith("http")) {
             lines.comment(PROBE_ONLY);
+            askToLiftLimits();
         }
         if (credentials.lacksPassword(url)) {
             lines.warn("Fill in the settings user and password as the server requires. Its settings have no password.");
         } else if (!url.startsWith("http")) {
             lines.comment("The client: a URL for a built-in client, or a command as a list of strings.");
         }
-        String assumption = "the servers accept this client and its login, if any.";
-        if (url.startsWith("http") && url.contains(SERVER + "/")) {
-            int path = url.indexOf(SERVER) + SERVER.length();
-            addHttp(url.substring(0, path), Probe.ofProduct(guess, url.substring(path)), assumption);
-        } else {
-            lines.guessed("client", credentials.in(url), assumption);
-        }
+        lines.guessed("client", credentials.in(url), "the servers accept this client and its login, if any.");
         credentials.user(url).ifPresent(user -> lines.guessed("user", user, "the administrator."));
         credentials
                 .reference(url)

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,8 +26,6 @@ final class Clues {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w$])(\\d{1,5})\\b");
 
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)(?::?[-=]([^${}]*))?}|(\\w+))");
-    private static final Pattern APPLICATION_NAME =
-            Pattern.compile("application(?:\\.|:\\s+)name ?[=:] ?[\"']?([\\w-]+)");
 
     /** What precedes a host name in URLs, lists, variables and the directives of servers. */
     private static final String BEFORE_HOST = "(?://|@|,|\\bserver (?:\\S+ )?|(?:_pass|_proxy|replicaof|slaveof) "
@@ -50,11 +49,7 @@ final class Clues {
     private final Pattern host;
     private final Pattern address;
     private final Pattern hostAndPort;
-    private final Pattern addressInCode;
     private final List<Path> files;
-    private final List<Path> sources;
-    private final String program;
-    private final String code;
 
     Clues(Service service, Collection<Service> all, Setting top) {
         Setting at = service.at();
@@ -79,17 +74,7 @@ final class Clues {
         dockerfile.arguments("HEALTHCHECK").forEach(check -> lines.add("health " + check));
         service.needs().forEach(need -> lines.add("needs " + need.service()));
         fixedAddresses(at).forEach(ip -> lines.add("address " + ip));
-        List<Path> own = mounted(at).toList();
-        List<Path> foreign = all.stream()
-                .flatMap(other -> mounted(other.at()))
-                .filter(path -> !own.contains(path))
-                .toList();
-        this.sources = Code.program(codeDirectories(builder, image, own), foreign);
-        this.program = sources.stream()
-                .map(ConfigFiles::read)
-                .flatMap(ConfigFiles::lines)
-                .collect(Collectors.joining("\n"));
-        this.code = Code.relevantLines(sources);
+
         Stream.of(usedVariables(all), at.get("labels", Program::pairs).orElse(Map.of()))
                 .forEach(pairs -> new TreeMap<>(pairs).forEach((name, value) -> lines.add(name + "=" + value)));
         dockerfile.variables().forEach((name, value) -> lines.add(name + "=" + value));
@@ -115,8 +100,12 @@ final class Clues {
         this.hostAndPort = Pattern.compile("(?<![\\w.-])" + names + NOT_AN_IMAGE + ":(\\d{1,5})\\b(?!@)");
         this.address =
                 Pattern.compile(hostAndPort + "|" + BEFORE_HOST + names + "(?![\\w.-]|:[^\\s@/,]*@)|=" + names + ",");
-        this.addressInCode = Pattern.compile("(?i)(?:(?:://|://\\S{1,80}@|(?:host|server)\\w{0,9}(?:=|: ?|,\\s?))"
-                + names + "(?![\\w.(-]|:[^\\s@/,]*@)|(?<![\\w.-])" + names + ":\\d{2,5}\\b)");
+    }
+
+    static List<Clues> of(Collection<Service> services, Setting top) {
+        return services.stream()
+                .map(service -> new Clues(service, services, top))
+                .toList();
     }
 
     /** Fills in the variables as a shell or a template in the container would. */
@@ -126,7 +115,7 @@ final class Clues {
                         use.group(use.group(1) == null ? 3 : 1), use.group(2) == null ? use.group() : use.group(2))));
     }
 
-    /** An env file that different programs share has the addresses of all, so the program's code or its dependencies decide. */
+    /** An env file that different programs share has the addresses of all, so their dependencies decide. */
     private Map<String, String> usedVariables(Collection<Service> all) {
         Map<String, String> variables = new TreeMap<>(Environment.variables(service.at()));
         Optional<List<String>> envFiles = service.at().get("env_file").map(Clues::paths);
@@ -135,14 +124,10 @@ final class Clues {
                         .filter(other -> !stem(other.name()).equals(stem()))
                         .anyMatch(other ->
                                 envFiles.equals(other.at().get("env_file").map(Clues::paths)));
-        if (shared
-                && Product.isOwnProgram(this)
-                && !(code.isEmpty() && service.needs().isEmpty())) {
+        if (shared && Product.isOwnProgram(this) && !service.needs().isEmpty()) {
             Map<String, String> inline =
                     service.at().get("environment", Program::pairs).orElse(Map.of());
-            variables
-                    .keySet()
-                    .removeIf(name -> !inline.containsKey(name) && !code.contains(name) && !name.equals("PORT"));
+            variables.keySet().removeIf(name -> !inline.containsKey(name) && !name.equals("PORT"));
         }
         return variables;
     }
@@ -182,21 +167,6 @@ final class Clues {
         return ConfigFiles.mounts(service).stream()
                 .filter(mount -> mount.kind().equals("bind") && !mount.target().matches(".*(?:data|logs?)"))
                 .map(MountPoint::path);
-    }
-
-    /** Where its program may be: beside its Dockerfile, in what it mounts, or in what its Dockerfile copies. */
-    private static List<List<Path>> codeDirectories(Setting builder, String image, List<Path> mounted) {
-        Optional<List<Path>> beside =
-                Dockerfile.path(builder).map(Path::getParent).map(List::of);
-        return Product.isRuntime(image) || image.equals("php")
-                ? List.of(beside.orElse(List.of()), mounted, copied(builder).toList())
-                : List.of(beside.orElseGet(() -> Code.namedAfter(builder)));
-    }
-
-    private static Stream<Path> copied(Setting builder) {
-        return Dockerfile.context(builder).stream()
-                .flatMap(folder ->
-                        Dockerfile.of(builder).copied().flatMap(name -> ConfigFiles.resolve(folder, name).stream()));
     }
 
     static String lastPart(String image) {
@@ -298,46 +268,6 @@ final class Clues {
         return files;
     }
 
-    /** The text of its program, without indentation. */
-    String program() {
-        return program;
-    }
-
-    /** The files of its program. */
-    List<Path> sources() {
-        return sources;
-    }
-
-    /**
-     * Where else its program's files might be.
-     *
-     * @param alone whether it is the only application, so that any source code of the project is its own
-     */
-    Stream<List<Path>> otherSources(boolean alone) {
-        Stream<Path> near = alone && !isBuilt() ? Code.near(builder.project().folder()) : Stream.empty();
-        Stream<Path> copied = copied(builder)
-                .filter(path ->
-                        alone || !builder.project().folder().toAbsolutePath().startsWith(path));
-        return Stream.concat(
-                        Stream.of(Stream.concat(copied, mounted(service.at())).toList()), near.map(List::of))
-                .map(roots -> Code.files(roots, List.of()));
-    }
-
-    /** The lines of its program's source code that may have an address or a port. */
-    String code() {
-        return code;
-    }
-
-    /** The names under which a registry may know it, in lower case. */
-    Stream<String> registeredNames() {
-        Stream<String> declared = APPLICATION_NAME.matcher(program).results().map(match -> match.group(1));
-        return Stream.concat(Stream.of(stem()), declared).map(name -> name.toLowerCase(Locale.ROOT));
-    }
-
-    boolean hasInCode(Clues other) {
-        return !equals(other) && other.addressInCode.matcher(code).find();
-    }
-
     boolean isBuilt() {
         return builder.get("build").isPresent();
     }
@@ -387,6 +317,16 @@ final class Clues {
                 .orElse(List.of("default"));
     }
 
+    /** Where its settings first have the other service's address; after their end if they do not. */
+    int positionOf(Clues other) {
+        return other.address
+                .matcher(text)
+                .results()
+                .mapToInt(MatchResult::start)
+                .findFirst()
+                .orElse(text.length());
+    }
+
     boolean refersTo(Clues other) {
         return waitsFor(other) || hasAddressOf(other);
     }
@@ -398,10 +338,6 @@ final class Clues {
     /** The ports that follow the other service's name, as in {@code app:8080}. */
     List<Integer> portsOf(Clues other) {
         return portsAt(other.hostAndPort);
-    }
-
-    List<Integer> portsInCodeOf(Clues other) {
-        return ports(other.hostAndPort, code);
     }
 
     static List<Integer> ports(Pattern pattern, String text) {

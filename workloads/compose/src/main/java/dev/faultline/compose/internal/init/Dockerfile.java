@@ -108,7 +108,7 @@ record Dockerfile(String base, List<String> lines, List<String> sources) {
     static Optional<Path> builtByHand(String image, Project project) {
         Pattern command = Pattern.compile("docker (?:image )?build (?:--\\S+ )*-t "
                 + Pattern.quote(image.replaceFirst(":[^/]*$", "")) + "(?::\\S+)? ([\\w./][\\w./-]*)");
-        return Stream.of(Code.entries(project.folder()))
+        return Stream.of(ProjectFiles.entries(project.folder()))
                 .filter(file -> file.getName().matches("(?i).*\\.(?:md|sh)|Makefile"))
                 .flatMap(
                         file -> command.matcher(ConfigFiles.read(file.toPath())).results())
@@ -122,7 +122,7 @@ record Dockerfile(String base, List<String> lines, List<String> sources) {
     private static Optional<Path> namedLike(String image, Setting service) {
         String name = Clues.lastPart(image);
         Pattern extension = Pattern.compile("(?im)^FROM (?:\\S*/)?" + Pattern.quote(name) + "(?![\\w-])");
-        return Code.neighbours(service)
+        return ProjectFiles.neighbours(service)
                 .filter(entry -> ("-" + name)
                         .replace('_', '-')
                         .endsWith("-" + entry.getName().replace('_', '-').toLowerCase(Locale.ROOT)))

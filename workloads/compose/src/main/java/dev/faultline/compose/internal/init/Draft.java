@@ -3,47 +3,24 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the settings of the section. Comments that begin with "Guess:", "Fill in" or "To do:" need the user. */
 public final class Draft {
     private final Guess guess;
-    private final Map<Tier, String> names = new LinkedHashMap<>();
-
-    /** The replicas of each store without failover. They get a group of their own, and the store's has only the primary. */
-    private final Map<Tier, Tier> replicas = new HashMap<>();
-
-    private final Lines lines = new Lines();
+    private final List<NamedGroup> groups;
+    private final Lines lines;
     private final SetupDraft setup;
 
-    private Draft(Guess guess) {
+    Draft(Guess guess, Lines lines) {
         this.guess = guess;
+        this.groups = NamedGroup.of(guess);
+        this.lines = lines;
         this.setup = new SetupDraft(guess, lines);
-        for (Tier tier : guess.tiers()) {
-            Optional<Clues> primary = QuorumGuess.fixedPrimary(tier, guess);
-            Tier serving = primary.map(one -> tier.part(one::equals)).orElse(tier);
-            names.put(tier, freeName(serving.name(), serving));
-            if (primary.isPresent()) {
-                Tier rest = tier.part(member -> !serving.members.contains(member));
-                replicas.put(tier, rest);
-                names.put(rest, freeName(rest.members.size() == 1 ? rest.name() : tier.name() + "-replicas", rest));
-            }
-        }
-    }
-
-    private String freeName(String wanted, Tier tier) {
-        String base = wanted.replaceFirst("^[^A-Za-z0-9]", "group$0");
-        String name = base;
-        for (int i = 1; names.containsValue(name) || isOtherService(name, tier); i++) {
-            name = base + "-group" + (i == 1 ? "" : i);
-        }
-        return name;
     }
 
     /**
@@ -54,15 +31,8 @@ public final class Draft {
      * @param source the text of the file that gets the section
      */
     public static String of(Collection<Service> services, Setting top, Setting written, String source) {
-        Guess guess = Guess.of(services.stream()
-                .map(service -> new Clues(service, services, top))
-                .toList());
-        return new Draft(guess).write(Credentials.of(guess, written, source));
-    }
-
-    private boolean isOtherService(String name, Tier tier) {
-        return guess.services().stream()
-                .anyMatch(service -> service.name().equals(name) && !tier.members.contains(service));
+        Guess guess = Guess.of(Clues.of(services, top), false);
+        return new Draft(guess, new Lines()).write(Credentials.of(guess, written, source));
     }
 
     private String write(Credentials credentials) {
@@ -70,14 +40,9 @@ public final class Draft {
             lines.comment("To do: choose the nodes. All services of this file look like tools or monitoring.");
         }
         askForWhatRunsLack();
-        List<Clues> cut =
-                guess.cut().stream().flatMap(tier -> tier.members.stream()).toList();
-        listServices(
-                "these services are not part of the system under test, and run without faults",
-                guess.others().stream().filter(other -> !cut.contains(other)).toList());
-        listServices("a run has at most " + NodeLimit.NODES_MAX + " nodes, so these services run without faults", cut);
+        listOthers();
         guess.tiers().forEach(this::askForWhatNodesLack);
-        if (names.size() == 1) {
+        if (groups.size() == 1) {
             addTier(guess.entry());
         } else {
             markBroadCalls();
@@ -91,8 +56,18 @@ public final class Draft {
             lines.nest("groups", () -> guess.tiers().forEach(this::addGroups));
         }
         new ClientDraft(guess, credentials, lines).write();
+        setup.askForInputs();
         setup.write();
         return lines.toString();
+    }
+
+    void listOthers() {
+        List<Clues> cut =
+                guess.cut().stream().flatMap(tier -> tier.members.stream()).toList();
+        listServices(
+                "these services are not part of the system under test, and run without faults",
+                guess.others().stream().filter(other -> !cut.contains(other)).toList());
+        listServices("a run has at most " + NodeLimit.NODES_MAX + " nodes, so these services run without faults", cut);
     }
 
     private void listServices(String statement, List<Clues> services) {
@@ -174,25 +149,29 @@ public final class Draft {
     }
 
     private String name(Tier tier) {
-        return names.getOrDefault(tier, tier.name());
+        return groupsOf(tier).stream().map(NamedGroup::name).findFirst().orElse(tier.name());
+    }
+
+    private List<NamedGroup> groupsOf(Tier tier) {
+        return groups.stream().filter(group -> group.tier().equals(tier)).toList();
     }
 
     /** A run accepts an outage only while a called group is down, so the loss of a replica is not excused. */
     private void addGroups(Tier tier) {
-        Tier rest = replicas.get(tier);
-        if (rest == null) {
+        List<NamedGroup> own = groupsOf(tier);
+        if (own.size() == 1) {
             lines.nest(name(tier), () -> addTier(tier));
             return;
         }
         lines.nest(name(tier), () -> {
             lines.warn("Guess: there is no automatic failover, so a run accepts an outage while this primary is down.");
-            addPart(tier, tier.part(member -> !rest.members.contains(member)));
+            addPart(tier, own.get(0).part());
             addCalls(tier);
             setup.addCommand(tier);
         });
-        lines.nest(name(rest), () -> {
+        lines.nest(own.get(1).name(), () -> {
             lines.comment("Guess: the system serves without these replicas, so no group calls them.");
-            addPart(tier, rest);
+            addPart(tier, own.get(1).part());
         });
     }
 
@@ -217,6 +196,12 @@ public final class Draft {
         addPeerPorts(tier, ports);
         addQuorum(tier);
         addCalls(tier);
+        addLeader(tier, ports);
+        addData(tier);
+        setup.addCommand(tier);
+    }
+
+    void addLeader(Tier tier, List<Integer> ports) {
         if (tier.setting("leader-when").isEmpty() || (tier.containers() > 1 && tier.matches("leader-when"))) {
             tier.setting("leader").ifPresent(leader -> {
                 explain("How to find the leader, so that faults can target it.");
@@ -230,11 +215,9 @@ public final class Draft {
                         "the usual probe.");
             });
         }
-        addData(tier);
-        setup.addCommand(tier);
     }
 
-    private void addData(Tier tier) {
+    void addData(Tier tier) {
         tier.data().ifPresent(folder -> {
             explain("The directory that holds all data. Disk faults need it.");
             lines.guessed("data", Credentials.quoted(folder.replace("$", "$$")), "this mount holds all data.");
@@ -332,7 +315,7 @@ public final class Draft {
         }
     }
 
-    private void addQuorum(Tier tier) {
+    void addQuorum(Tier tier) {
         QuorumGuess quorum = QuorumGuess.of(tier, guess);
         if (tier.containers() > 1) {
             quorum.assumption().ifPresent(assumption -> lines.warn("Guess: " + assumption));
@@ -343,7 +326,7 @@ public final class Draft {
         }
     }
 
-    private void addCalls(Tier tier) {
+    void addCalls(Tier tier) {
         if (!tier.isStore() && !tier.isRegistry() && tier.first().text().contains("host.docker.internal:")) {
             lines.comment(
                     "To do: if host.docker.internal stands for a service, use its name. A run publishes no ports.");
@@ -393,7 +376,7 @@ public final class Draft {
 
     /** Explains a setting, unless groups would repeat the explanation. */
     private void explain(String meaning) {
-        if (names.size() == 1) {
+        if (groups.size() == 1) {
             lines.comment(meaning);
         }
     }

@@ -75,7 +75,7 @@ final class Grouping {
                         || services.stream()
                                 .filter(user -> !alike.contains(user))
                                 .filter(user -> user.isBuilt() || lasting.contains(user))
-                                .anyMatch(user -> user.refersTo(service) || user.hasInCode(service)));
+                                .anyMatch(user -> user.refersTo(service)));
     }
 
     /** Servers that would need settings to replicate, have none, and whose addresses one application has. */

@@ -19,7 +19,8 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     private static final Pattern OWN_PROGRAM =
             Pattern.compile("(?m)^(?:image [^/\\n]*$|SPRING_DATA|ASPNETCORE_|NODE_ENV=|RAILS_ENV=|DJANGO_|FLASK_)");
 
-    static Guess of(List<Clues> services) {
+    /** @param everyTier whether the tiers that the entry does not seem to need get faults too */
+    static Guess of(List<Clues> services, boolean everyTier) {
         List<Clues> running =
                 services.stream().filter(one -> one.service().replicas() > 0).toList();
         List<Product> products = Product.onClassPath();
@@ -44,7 +45,7 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
             boolean sibling = tier.isStore() && chosen.stream().anyMatch(other -> other.product.equals(tier.product));
             boolean uses = tier.calls.stream().anyMatch(called -> chosen.contains(called) || called.isStore())
                     || !tier.first().ports().isEmpty();
-            if (hasApplication ? uses && isWorker(tier, chosen) : sibling) {
+            if (everyTier || (hasApplication ? uses && isWorker(tier, chosen) : sibling)) {
                 chosen.addAll(tier.reach());
             }
         }
@@ -111,6 +112,11 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                         || PortGuess.of(tier.first(), tier, all, services).isPresent());
     }
 
+    /** The same services in other tiers. */
+    Guess with(List<Tier> regrouped) {
+        return new Guess(services, auxiliaries, regrouped, List.of(), cut);
+    }
+
     /** Whether every service looks like a tool, so that the tiers are arbitrary. */
     boolean hasOnlyTools() {
         return services.stream().allMatch(auxiliaries::contains);
@@ -121,7 +127,16 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     }
 
     Optional<Integer> port(Tier tier) {
-        return PortGuess.of(tier.first(), tier, tiers, services).map(PortGuess::number);
+        return port(tier.first(), tier);
+    }
+
+    Optional<Integer> port(Clues member, Tier tier) {
+        // A tier that observation has regrouped has no calls, so the member's first tier is asked.
+        Tier guessed = tiers.stream()
+                .filter(one -> one.members.contains(member))
+                .findFirst()
+                .orElse(tier);
+        return PortGuess.of(member, guessed, tiers, services).map(PortGuess::number);
     }
 
     /** The tier whose protocol clients speak: the entry, or what the entry forwards to. */
@@ -129,27 +144,13 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return behind(entry());
     }
 
+    /** Of several servers, a balancer's main one is a back end whose address stands first in its settings. */
     private Tier behind(Tier tier) {
-        List<Location> rules = rules(tier);
-        return tier.calls.stream()
+        return tier.neededCalls().stream()
                 .filter(called -> tier.isBalancer())
-                .max(Comparator.comparing(called -> rules.stream().anyMatch(rule -> rule.leadsTo(called.first()))))
+                .min(Comparator.comparingInt(called -> tier.first().positionOf(called.first())))
                 .map(this::behind)
                 .orElse(tier);
-    }
-
-    /** How a tier routes requests. A rule for a console is closed, because its answers say nothing about the nodes. */
-    List<Location> rules(Tier tier) {
-        List<Clues> others = others();
-        List<Clues> called =
-                tier.calls.stream().flatMap(one -> one.members.stream()).toList();
-        return Location.of(tier, port(tier).orElse(0), others).stream()
-                .map(rule -> others.stream().anyMatch(rule::leadsTo)
-                                && !called.isEmpty()
-                                && called.stream().noneMatch(rule::leadsTo)
-                        ? rule.closed()
-                        : rule)
-                .toList();
     }
 
     /** The first balancer with users of its own, or else the entry. */

@@ -2,7 +2,7 @@ package dev.faultline.compose.internal.init;
 
 /**
  * The YAML text of the section, as it is being written. A setting is either {@linkplain #stated stated} in the user's
- * files or {@linkplain #guessed marked}, so that no assumption goes unnoticed.
+ * files, {@linkplain #observed observed} or {@linkplain #guessed guessed}, so that no assumption goes unnoticed.
  */
 final class Lines {
     private final StringBuilder text = new StringBuilder();
@@ -28,6 +28,11 @@ final class Lines {
     /** Adds any other setting. The assumption follows on its line, unless a warning precedes it. */
     void guessed(String name, String value, String assumption) {
         stated(name, warned ? value : value + "  # Guess: " + assumption);
+    }
+
+    /** Adds a setting that the running stack has shown. */
+    void observed(String name, String value, String evidence) {
+        stated(name, value + "  # Observed: " + evidence);
     }
 
     void add(String name, String value, boolean isStated, String assumption) {

@@ -4,6 +4,7 @@ import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,24 @@ import org.jspecify.annotations.Nullable;
 public final class OpenPath {
     /** Also the name of the variable that stands in for the path during the search. No shell can set it. */
     public static final String PLACEHOLDER = "{path}";
+
+    /** The paths that applications commonly serve. */
+    public static final List<String> USUAL = List.of(
+            "/ready",
+            "/readyz",
+            "/health",
+            "/healthz",
+            "/actuator/health",
+            "/q/health",
+            "/api/health",
+            "/api/v1/health",
+            "/healthcheck",
+            "/status",
+            "/up",
+            "/ping",
+            "/",
+            "/api",
+            "/api/");
 
     static final String TO_DO = "To do: replace {path} with a path that answers a GET, or let init --check find one.";
 

@@ -1,9 +1,7 @@
 package dev.faultline.compose.internal.init;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,21 +21,11 @@ record PortGuess(int number, boolean doubtful) {
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(\\w+?)_+PORT=(\\d{1,5})$");
     private static final Pattern FOREIGN = Pattern.compile(
             "DB|DATA|SQL|^PG|POSTGRES|REDIS|MONGO|RABBIT|MQ|KAFKA|ELASTIC|CACHE|MAIL|SMTP|DEBUG|JMX|METRICS|MANAGEMENT");
-    private static final Pattern IN_CODE = Pattern.compile(
-            "(?im)(?:^server(?:\\.|:\\n)port(?:=|: )(?:\\$\\{\\w+:)?"
-                    + "|listen\\w*\\(:?|\\.run\\((?::|.*port=)|\\bPORT\\)? ?(?:\\|\\||\\?\\?|,) ?|^(?:const |let |var )?port=)(\\d{2,5})\\b");
 
     /** A setting whose name says that its port is for operators or for other nodes. */
     private static final Pattern SIDE =
             Pattern.compile("(?i)(?:admin|metrics?|debug|pprof|management|rpc|raft|gossip|peer)"
                     + "[\\W_]{0,20}(?:port|addr\\w{0,3})\\W{1,4}(?:[\\d.]{7,15}:)?(\\d{2,5})\\b");
-
-    /** The ports that servers open unless they are told otherwise. */
-    private static final Map<Integer, String> FRAMEWORKS = Map.of(
-            3000, "\\A.*(?:rails s|puma|next )",
-            5000, "Flask\\(__name__",
-            8000, "\\A.*(?:[gu][uv]n?icorn|runserver|fastapi run|artisan serve)",
-            8080, "spring-boot-starter-web");
 
     /** The settings of the other tiers and services of the file may name the port. */
     static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all, List<Clues> services) {
@@ -47,10 +35,8 @@ record PortGuess(int number, boolean doubtful) {
                 .flatMap(caller -> caller.portsOf(service).stream())
                 .distinct()
                 .toList();
-        List<Integer> routers = Routes.ports(service).isEmpty() ? Location.routerPorts(tier) : List.of();
-        List<Integer> set = (routers.isEmpty()
-                        ? tier.patterns("port-from").flatMap(pattern -> service.portsAt(pattern).stream())
-                        : routers.stream())
+        List<Integer> set = tier.patterns("port-from")
+                .flatMap(pattern -> service.portsAt(pattern).stream())
                 .distinct()
                 .toList();
         if (tier.isStore() && !set.isEmpty()) {
@@ -61,20 +47,14 @@ record PortGuess(int number, boolean doubtful) {
         }
         List<Integer> listens = service.portsAt(LISTENS);
         List<Integer> variables = inVariables(service);
-        List<Integer> dialedInCode = all.stream()
-                .filter(caller -> caller.calls.contains(tier))
-                .flatMap(caller -> caller.first().portsInCodeOf(service).stream())
-                .distinct()
-                .toList();
+
         List<Integer> both = Stream.concat(listens.stream(), variables.stream())
                 .filter(service.ports()::contains)
                 .distinct()
                 .toList();
         List<Integer> published = service.service().ports();
-        List<Integer> usual = tier.product.map(Product::port).stream().toList();
-        List<Integer> routed = Routes.ports(service).stream()
-                .filter(port -> tier.isBalancer() && !Routes.isDeadEnd(tier, port))
-                .toList();
+
+        List<Integer> routed = tier.isBalancer() ? Routes.ports(service) : List.of();
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
         // A worker may fetch its tasks from another port than the one that serves requests.
@@ -83,8 +63,7 @@ record PortGuess(int number, boolean doubtful) {
                 .filter(caller -> !caller.first().portsOf(service).isEmpty())
                 .allMatch(caller -> isWorker(caller, services));
         List<Integer> stated = onlyWorkersDial && !dialed.isEmpty() ? both : List.of();
-        return Stream.of(
-                        set, stated, dialed, routed, both, dialedInCode, published, listens, service.ports(), variables)
+        return Stream.of(set, stated, dialed, routed, both, published, listens, service.ports(), variables)
                 .map(ports -> ports.stream()
                         .filter(port -> !isDebugger(port, service))
                         .toList())
@@ -92,16 +71,13 @@ record PortGuess(int number, boolean doubtful) {
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))
                 .map(port -> new PortGuess(port.number(), port.doubtful() || several))
-                .or(() -> Stream.concat(usual.stream(), Clues.ports(IN_CODE, service.code()).stream())
-                        .findFirst()
-                        .or(() -> ofFramework(service))
-                        .map(port -> new PortGuess(port, true)));
+                .or(() -> tier.product.map(usual -> new PortGuess(usual.port(), true)));
     }
 
     private static boolean isWorker(Tier tier, List<Clues> services) {
         return tier.isApplication()
                 && tier.first().ports().isEmpty()
-                && services.stream().noneMatch(any -> any.refersTo(tier.first()) || any.hasInCode(tier.first()));
+                && services.stream().noneMatch(any -> any.refersTo(tier.first()));
     }
 
     /** Leaves out an application's ports for operators and for its other nodes, unless it has no others. */
@@ -109,24 +85,9 @@ record PortGuess(int number, boolean doubtful) {
         if (ports.size() < 2 || !tier.isApplication()) {
             return ports;
         }
-        List<Integer> side = Stream.concat(
-                        Stream.of(service.text()),
-                        Stream.concat(Stream.of(service.sources()), service.otherSources(tier.isCluster()))
-                                .flatMap(List::stream)
-                                .filter(file ->
-                                        Code.SETTINGS.matcher(file.toString()).matches())
-                                .map(ConfigFiles::read))
-                .flatMap(text -> Clues.ports(SIDE, text).stream())
-                .toList();
+        List<Integer> side = service.portsAt(SIDE);
         List<Integer> rest = ports.stream().filter(port -> !side.contains(port)).toList();
         return rest.isEmpty() ? ports : rest;
-    }
-
-    private static Optional<Integer> ofFramework(Clues service) {
-        return FRAMEWORKS.entrySet().stream()
-                .filter(usual -> Endpoints.has(usual.getValue(), service.command() + "\n" + service.program()))
-                .map(Map.Entry::getKey)
-                .max(Comparator.naturalOrder());
     }
 
     private static boolean isDebugger(int port, Clues service) {
@@ -157,8 +118,7 @@ record PortGuess(int number, boolean doubtful) {
         Stream<Integer> dialed = all.stream()
                 .filter(caller -> caller.calls.contains(tier))
                 .map(Tier::first)
-                .flatMap(caller ->
-                        Stream.concat(caller.portsOf(service).stream(), caller.portsInCodeOf(service).stream()));
+                .flatMap(caller -> caller.portsOf(service).stream());
         List<Integer> listens = tier.isBalancer() ? Routes.ports(service) : service.portsAt(LISTENS);
         List<Integer> found = Stream.of(set, dialed, listens.stream())
                 .flatMap(ports -> ports)

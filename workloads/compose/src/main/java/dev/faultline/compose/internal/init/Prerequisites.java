@@ -89,7 +89,7 @@ record Prerequisites(Clues service, List<Product> products) {
         }
         int name = source.lastIndexOf('/') + 1;
         String names = source.substring(name).replace(".", "\\.").replace("*", ".*");
-        return Stream.of(Code.entries(folder.resolve(source.substring(0, name))))
+        return Stream.of(ProjectFiles.entries(folder.resolve(source.substring(0, name))))
                 .anyMatch(file -> file.getName().matches(names));
     }
 
@@ -97,7 +97,7 @@ record Prerequisites(Clues service, List<Product> products) {
     private Optional<String> password() {
         List<String> envFiles = at().get("env_file").map(Clues::paths).orElse(List.of());
         boolean unknown = envFiles.stream().map(Path::of).anyMatch(Files::notExists)
-                || Endpoints.has("(?:POSTGRES|ROOT)_PASSWORD", "" + at().get("environment", Setting::plain))
+                || Patterns.has("(?:POSTGRES|ROOT)_PASSWORD", "" + at().get("environment", Setting::plain))
                 || service.binds().anyMatch(dir -> exists(dir.path(), "PG_VERSION") || exists(dir.path(), "ibdata1"));
         return service.find(WANTS_PASSWORD)
                 .filter(image -> !unknown)

@@ -67,9 +67,7 @@ record Replicas(List<Clues> services, List<String> pools) {
                 && agree(one, other, Tier::isGateway)
                 && agree(one, other, Replicas::roles)
                 && agree(one, other, service -> used(service, one.image()))
-                && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one))
-                && !one.hasInCode(other)
-                && !other.hasInCode(one);
+                && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one));
     }
 
     private static List<String> roles(Clues service) {

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,27 +47,29 @@ final class Routes {
         String text = balancer.text();
         Stream<String> backends = SECTION.splitAsStream(text)
                 .filter(section -> section.startsWith("backend") || section.startsWith("listen"))
-                .map(section -> String.join(" ", groups(SERVER, section).toList()));
+                .map(section ->
+                        String.join(" ", Patterns.groups(SERVER, section).toList()));
         return Stream.of(
                         backends,
-                        groups(UPSTREAM, text),
+                        Patterns.groups(UPSTREAM, text),
                         caddyPools(text),
                         traefikPools(text),
-                        groups(KRAKEND_HOSTS, text))
+                        Patterns.groups(KRAKEND_HOSTS, text))
                 .flatMap(pools -> pools)
                 .toList();
     }
 
     /** TOML repeats a heading for each server, and YAML has one for all. Some services spread requests over others. */
     private static Stream<String> traefikPools(String text) {
-        if (!text.contains("loadBalancer") || Endpoints.has("\\b(?:weighted|failover)[]:.]", text)) {
+        if (!text.contains("loadBalancer") || Patterns.has("\\b(?:weighted|failover)[]:.]", text)) {
             return Stream.empty();
         }
         Map<String, String> pools = new LinkedHashMap<>();
         for (String part : text.split("(?m)^(?=\\[|loadBalancer:)", -1)) {
             String heading = part.lines().findFirst().orElse("");
             if (heading.contains("loadBalancer")) {
-                String servers = String.join(" ", groups(TRAEFIK_SERVER, part).toList());
+                String servers =
+                        String.join(" ", Patterns.groups(TRAEFIK_SERVER, part).toList());
                 pools.merge(heading.startsWith("[") ? heading : part, servers, (old, more) -> old + " " + more);
             }
         }
@@ -97,7 +98,7 @@ final class Routes {
     }
 
     static boolean forwardsTo(Clues balancer, Clues service) {
-        return Stream.concat(pools(balancer).stream(), groups(PASS, balancer.text()))
+        return Stream.concat(pools(balancer).stream(), Patterns.groups(PASS, balancer.text()))
                 .anyMatch(service::isNamedIn);
     }
 
@@ -117,6 +118,7 @@ final class Routes {
         if (site.isPresent()) {
             return List.of(site.get().port());
         }
+
         if (balancer.says(ONLY_HTTPS) && balancer.ports().contains(443)) {
             return List.of(443);
         }
@@ -138,27 +140,5 @@ final class Routes {
                 .map(CaddySite::secure)
                 .orElseGet(() ->
                         balancer.says(Pattern.compile("(?:listen|bind) (?:\\S*:)?" + port + "\\b[^;\\n]* ssl\\b")));
-    }
-
-    /** Whether nginx passes the requests of this port as plain HTTP to applications that speak only TLS. */
-    static boolean isDeadEnd(Tier balancer, int port) {
-        String servers = String.join("\n", sections(balancer.first(), port));
-        return servers.contains("proxy_pass http://")
-                && !servers.contains("proxy_pass https://")
-                && !balancer.calls.isEmpty()
-                && balancer.calls.stream().allMatch(called -> TlsDraft.isRequiredBy(called.first()));
-    }
-
-    /** The servers or front ends of its configuration that listen on this port. */
-    static List<String> sections(Clues balancer, int port) {
-        return SECTION.splitAsStream(balancer.text())
-                .filter(section -> Clues.ports(LISTENS, section).contains(port)
-                        || (section.startsWith("server")
-                                && !LISTENS.matcher(section).find()))
-                .toList();
-    }
-
-    private static Stream<String> groups(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map((MatchResult match) -> match.group(1));
     }
 }

@@ -132,11 +132,15 @@ final class SetupDraft {
         return guess.tiers().stream().flatMap(tier -> tier.members.stream()).anyMatch(node -> node.says(AWAITS_SETUP));
     }
 
-    /** Adds what concerns the whole system. */
-    void write() {
+    /** Asks for the files and the data that the nodes seem to lack. */
+    void askForInputs() {
         new MissingFiles(guess).comments().forEach(lines::comment);
         guess.tiers().forEach(tier -> LOADS.forEach(load -> askFor(load, tier)));
         askForMigration();
+    }
+
+    /** Adds what concerns the whole system. */
+    void write() {
         if (!open.isEmpty() && !steps.isEmpty()) {
             lines.comment("Guess: the setup connects the servers, although init found no command for that.");
         }
@@ -172,7 +176,7 @@ final class SetupDraft {
         Stream<String> work = guess.services().stream()
                 .filter(one -> one.equals(tier.first()) || mayConnect(one, tier))
                 .map(one -> one.isBuilt() && one.command().matches("(?!.*\\bsh\\b).+") ? one.command() : work(one));
-        if (Endpoints.has("(?s)\\A" + load.settings(), tier.first().text()) && work.noneMatch(loads)) {
+        if (Patterns.has("(?s)\\A" + load.settings(), tier.first().text()) && work.noneMatch(loads)) {
             lines.comment("To do: add the setting once, with a command that loads the " + load.what() + " of "
                     + tier.name() + ". init found no container that does this." + see(tier, loads));
         }
@@ -200,18 +204,14 @@ final class SetupDraft {
 
     /** A probe of an application fails while its database has no tables. */
     private void askForMigration() {
-        boolean migrated = guess.services().stream()
-                .anyMatch(one -> one.says(CREATES_TABLES)
-                        || Endpoints.has("\"(?:pre)?(?:start|dev)\\S*\":.*migrat", one.program()));
+        boolean migrated = guess.services().stream().anyMatch(one -> one.says(CREATES_TABLES));
         guess.entry().reach().stream()
                 .filter(tier -> !migrated
                         && tier.isApplication()
                         && tier.reach().stream().anyMatch(Tier::isStore))
                 .limit(1)
                 .flatMap(tier -> script(tier, text -> MIGRATES.matcher(text).find()).stream())
-                .filter(file -> Probe.of(guess)
-                        .filter(probe -> probe.rank() == Probe.CHECKED)
-                        .isEmpty())
+                .filter(file -> Probe.of(guess).isEmpty())
                 .forEach(file -> lines.comment("To do: if the client needs the database's tables, add the migration in "
                         + file + " as the setting once of the application. init found no container that runs it."));
     }
@@ -259,7 +259,7 @@ final class SetupDraft {
         List<Path> roots = Stream.concat(Stream.of(project), service.dockerfile().map(Path::getParent).stream())
                 .toList();
         return NAMES.matcher(service.text()).replaceAll("") + "\n"
-                + Code.files(roots, List.of(), INSTRUCTIONS).stream()
+                + ProjectFiles.files(roots, INSTRUCTIONS).stream()
                         .filter(file -> programs.contains(String.valueOf(file.getFileName())))
                         // An application's source code has the words of the servers that it only uses.
                         .filter(file -> !Product.isOwnProgram(service)
@@ -277,7 +277,7 @@ final class SetupDraft {
         }
         return service.dockerfile().isPresent() || !service.command().isEmpty()
                 ? service.command()
-                : Code.near(project)
+                : ProjectFiles.near(project)
                         .flatMap(folder -> ConfigFiles.lines(ConfigFiles.read(folder.resolve("Dockerfile"))))
                         .filter(line -> line.startsWith("CMD ") || line.startsWith("ENTRYPOINT "))
                         .collect(Collectors.joining(" "));
@@ -355,7 +355,7 @@ final class SetupDraft {
     /** The project's script or README with such a text. */
     private static Optional<Path> script(Tier tier, Predicate<String> text) {
         Path project = tier.first().service().at().project().path(".");
-        return Code.files(List.of(project), List.of(), INSTRUCTIONS).stream()
+        return ProjectFiles.files(List.of(project), INSTRUCTIONS).stream()
                 .filter(file -> tier.members.stream()
                         .flatMap(member -> member.files().stream())
                         .noneMatch(own -> own.normalize().equals(file.normalize())))

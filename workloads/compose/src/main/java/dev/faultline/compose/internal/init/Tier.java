@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /** Services that seem to do the same job, and so become one group. */
 final class Tier {
     private static final Pattern DATA = Pattern.compile(".*(data|/lib/|/db|bitnami|storage).*");
-    private static final Pattern NO_DATA = Pattern.compile(".*(/docker-entrypoint|conf|certs?|ssl|logs?|backup"
-            + "|init|scripts?|plugins|node_modules|user_files|/tmp|/etc(/|$)|\\.sock).*");
+    private static final Pattern NO_DATA =
+            Pattern.compile(".*(/docker-entrypoint|conf|certs?|ssl|(?<![a-z])logs?(?![a-z])|backup"
+                    + "|init|scripts?|plugins|node_modules|user_files|/tmp|/etc(/|$)|\\.sock).*");
 
     private static final Pattern TCP = Pattern.compile("mode tcp|stream ?\\{");
 
@@ -312,19 +313,25 @@ final class Tier {
                         > 1;
     }
 
-    /** The mount of all members that has the product's data directory. If that is unknown, a single likely mount. */
+    /** The mount with the product's data directory, or else a likely one. Empty if another volume may have data too. */
     Optional<String> data() {
         List<String> common = new ArrayList<>(folders(first()));
         members.forEach(member -> common.retainAll(folders(member)));
         List<String> known = find("data-from").map(List::of).orElse(words("data"));
         common.removeIf(folder -> (known.isEmpty() || first().fullImage().contains("bitnami"))
-                ? !DATA.matcher(folder).matches() || NO_DATA.matcher(folder).matches()
+                ? !DATA.matcher(folder).matches() || !mayHoldData(folder)
                 : known.stream().noneMatch(directory -> (directory + "/").startsWith(folder + "/")));
-        if (common.size() > 1) {
-            common.removeIf(
-                    folder -> product.filter(one -> folder.contains(one.word())).isEmpty());
-        }
-        return common.size() == 1 && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
+        boolean another = ConfigFiles.mounts(first().service().at()).stream()
+                .filter(point -> point.kind().equals("volume") && !point.readOnly())
+                .map(MountPoint::target)
+                .filter(target -> find("data-from").isEmpty() || !words("data").contains(target))
+                .anyMatch(target ->
+                        mayHoldData(target) && common.stream().noneMatch(one -> (target + "/").startsWith(one + "/")));
+        return common.size() == 1 && !another && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
+    }
+
+    static boolean mayHoldData(String directory) {
+        return !NO_DATA.matcher(directory).matches();
     }
 
     private static List<String> folders(Clues member) {

@@ -1,14 +1,10 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.compose.internal.Environment;
 import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the certificates that a server's settings name, to write the setting {@code tls} or to ask for missing ones. */
@@ -25,29 +21,9 @@ record TlsDraft(Clues server, Lines lines) {
     private static final Pattern REQUIRED = Pattern.compile("(?im)^server.ssl.(?:enabled=true|key.?store=)"
             + "|^ASPNETCORE_URLS=https:[^;\\n]*$|^command .*corn .*--(?:ssl-)?certfile");
 
-    /** Spring's settings below {@code server.ssl}, as properties or as YAML. */
-    private static final Pattern SPRING =
-            Pattern.compile("(?m)^server\\.ssl\\..*|^server:\\n(?: .*\\n|\\n){0,40}?( +)ssl:\\n(?:\\1 .*\\n){1,20}");
-
-    /** Matches <code>enabled: ${TLS:false}</code>, with the variable and the value. */
-    private static final Pattern ENABLED = Pattern.compile("enabled ?[=:] ?[\"']?(?:\\$\\{(\\w+):?)?(\\w*)");
-
-    /** Whether an application speaks only TLS. Spring's files for other profiles than the default do not count. */
+    /** Whether an application speaks only TLS. */
     static boolean isRequiredBy(Clues application) {
-        String settings = application.sources().stream()
-                .filter(file -> String.valueOf(file.getFileName()).matches("application\\.(?:properties|ya?ml)"))
-                .map(file -> ConfigFiles.read(file).replace("\r", "").replaceFirst("(?s)\n---.*", "") + "\n")
-                .flatMap(text -> SPRING.matcher(text).results())
-                .flatMap(match -> ConfigFiles.lines(match.group().replaceFirst("(?s).*ssl:\n", "")))
-                .collect(Collectors.joining("\n"));
-        Map<String, String> variables =
-                Environment.variables(application.service().at());
-        Matcher enabled = ENABLED.matcher(settings);
-        String inFile = enabled.find()
-                ? variables.getOrDefault(String.valueOf(enabled.group(1)), enabled.group(2))
-                : String.valueOf(!settings.isEmpty());
-        return Boolean.parseBoolean(
-                variables.getOrDefault("SERVER_SSL_ENABLED", application.says(REQUIRED) ? "true" : inFile));
+        return application.says(REQUIRED) && !application.text().contains("SERVER_SSL_ENABLED=false");
     }
 
     /** A server does not start without its certificate, and projects rarely publish that. */

@@ -1,0 +1,89 @@
+package dev.faultline.compose;
+
+import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.compose.yaml.WrittenText;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The section that {@code init --observe} writes, and the system that it starts in order to do so.
+ *
+ * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
+ */
+public final class ObservedSection {
+    /** The stack may not start without these settings of an existing section. */
+    private static final List<String> OF_START = List.of("once", "starts-within", CertificateSettings.KEY);
+
+    private final Path path;
+    private final Map<String, String> environment;
+    private final SourceFiles sources;
+    private final ComposeFile file;
+    private final Observer observer;
+
+    /**
+     * Reads the file, but starts nothing.
+     *
+     * @param paths the user's candidates for the client's request
+     * @throws IllegalArgumentException with a one-line message if a run would reject the services
+     */
+    public ObservedSection(Path path, Map<String, String> environment, List<String> paths) {
+        this.path = path;
+        this.environment = environment;
+        this.sources = SourceFiles.of(path, path.toString(), environment);
+        this.file = ComposeFile.read(sources, environment);
+        this.observer = new Observer(
+                file.services().values(),
+                file.top(),
+                Section.written(sources, file),
+                WrittenText.of(path, path.toString()),
+                paths);
+    }
+
+    public Observer observer() {
+        return observer;
+    }
+
+    /** A system in which each lasting service is a node, and in which no guessed port of an application has to open. */
+    public SystemUnderTest trial() {
+        Setting section = ForeignServices.parse(observer.trial(), path.toString(), file.project());
+        for (String key : OF_START) {
+            Optional<Setting> own = file.top().get(ComposeFile.SECTION).flatMap(existing -> existing.get(key));
+            if (own.isPresent()) {
+                section = section.without(key).withFile(own.get().under(key));
+            }
+        }
+        Setting top = file.top().without(ComposeFile.SECTION).withFile(section.under(ComposeFile.SECTION));
+        try {
+            return ComposeSystem.described(
+                            sources,
+                            new ComposeFile(file.project(), top, file.services(), file.missing(), file.referenced()),
+                            environment,
+                            (service, stated) -> new Ports(observer.reachable(service), List.of()),
+                            (service, stated) -> new Ports(observer.awaited(service), List.of()))
+                    .system();
+        } catch (IllegalArgumentException e) {
+            throw Secrets.mask(e);
+        }
+    }
+
+    /** The text of the section. */
+    public String text() {
+        return ComposeFile.SECTION + ":\n" + Section.leftOut(file) + observer.section();
+    }
+
+    /** Adds the section, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */
+    public boolean save() {
+        if (file.top().get(ComposeFile.SECTION).isPresent()
+                && !Section.removeDraft(path, path.toString(), environment)) {
+            return false;
+        }
+        Section.append(path, path.toString(), text());
+        return true;
+    }
+}

@@ -1,0 +1,192 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.process.Kill;
+import dev.faultline.harness.fault.process.Pause;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Takes nodes of the running stack away, and sends requests meanwhile. It sends one request at a time: requests that
+ * hang could occupy all workers of a server, and so make a path fail that needs no store.
+ *
+ * @param stopped whether the user has interrupted the command
+ */
+record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
+    /** How long a group is away if nothing can take over from it. */
+    static final Duration BRIEF = Duration.ofSeconds(5);
+
+    private static final Duration RECOVERY = Duration.ofSeconds(60);
+    private static final Duration PACE = Duration.ofMillis(150);
+    /** So many successes in a row show that a balancer sends no more requests to a paused member. */
+    private static final int STEADY = 12;
+
+    /**
+     * What became of a request during a pause.
+     *
+     * @param seconds after how long it succeeded steadily, or else how long the pause lasted
+     */
+    record Effect(Service service, long seconds) {
+        boolean isOutage() {
+            return service == Service.PARTIAL || service == Service.STOPPED;
+        }
+
+        @Override
+        public String toString() {
+            return switch (service) {
+                case UNBROKEN -> "the request went on succeeding";
+                case RESUMED -> "the request succeeded again after " + seconds + " s";
+                case PARTIAL -> "some requests still failed after " + seconds + " s";
+                case STOPPED -> "the request still failed after " + seconds + " s";
+            };
+        }
+    }
+
+    enum Service {
+        UNBROKEN,
+        RESUMED,
+        PARTIAL,
+        STOPPED
+    }
+
+    List<Node> nodes(NamedGroup group) {
+        return field.cluster().nodes().stream()
+                .filter(node -> group.services().contains(Traffic.service(node)))
+                .toList();
+    }
+
+    /** Waits for a condition; the timeout grows with {@code FAULTLINE_TIMEOUT_FACTOR}. */
+    boolean await(Duration timeout, BooleanSupplier condition) {
+        return Await.until(field.clock(), field.timeout(timeout), PACE, () -> {
+            requireRunning();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private void requireRunning() {
+        if (stopped.getAsBoolean()) {
+            throw new IllegalStateException("the command was interrupted");
+        }
+    }
+
+    /** Sends it to a node of its entry that is not among these, if there is one. */
+    Get.Reply send(Get get, Collection<Node> away) {
+        requireRunning();
+        List<Node> entry = nodes(get.entry());
+        return get.sendTo(
+                entry.stream().filter(node -> !away.contains(node)).findFirst().orElse(entry.get(0)));
+    }
+
+    /** Repeats a request that fails as on a stack that is still starting, until this time of the clock. */
+    Get.Reply sendUntilAnswered(Get get, long deadline) {
+        Get.Reply reply = send(get, List.of());
+        while ((reply == Get.Reply.FAILED || reply == Get.Reply.SILENT)
+                && field.clock().nanos() < deadline) {
+            field.clock().pause(PACE.toNanos());
+            reply = send(get, List.of());
+        }
+        return reply;
+    }
+
+    /** Pauses the nodes until the request succeeds steadily, but no longer than the hold. */
+    Effect pause(List<Node> nodes, Duration hold, Get get) {
+        Effect effect = during(new Pause(names(nodes)), () -> watch(get, nodes, hold));
+        awaitService(get);
+        return effect;
+    }
+
+    /** The first request that fails while the nodes are paused. */
+    Optional<Get> firstBrokenByPause(List<Node> nodes, List<Get> gets) {
+        return during(new Pause(names(nodes)), () -> firstBroken(gets));
+    }
+
+    /** The nodes stay down. */
+    void kill(List<Node> nodes) {
+        field.inject(new Kill(names(nodes)));
+    }
+
+    /** The first request that fails twice in a row. A cache may answer it for a few seconds. */
+    Optional<Get> firstBroken(List<Get> gets) {
+        List<Get> broken = new ArrayList<>();
+        await(
+                BRIEF,
+                () -> broken.addAll(gets.stream()
+                        .filter(get -> send(get, List.of()) != Get.Reply.OK && send(get, List.of()) != Get.Reply.OK)
+                        .limit(1)
+                        .toList()));
+        return broken.stream().findFirst();
+    }
+
+    /** Without steady service before a pause, a failure during the pause would show nothing. */
+    void awaitService(Get get) {
+        Effect effect = watch(get, List.of(), RECOVERY);
+        if (effect.isOutage()) {
+            throw new IllegalStateException(get + " failed again and again for " + effect.seconds
+                    + " s, although no service was paused any more");
+        }
+    }
+
+    private <T> T during(Fault fault, Supplier<T> experiment) {
+        Injection injection = field.inject(fault);
+        try {
+            T result = experiment.get();
+            traffic.sample(field.cluster()); // A connection to a paused server stays open.
+            return result;
+        } finally {
+            injection.heal();
+        }
+    }
+
+    private Effect watch(Get get, List<Node> away, Duration hold) {
+        long began = field.clock().nanos();
+        Replies replies = new Replies();
+        boolean steady = await(hold, () -> {
+            boolean ok = send(get, away) == Get.Reply.OK;
+            return replies.add(ok, field.clock().nanos() - began) >= STEADY;
+        });
+        long length = field.clock().nanos() - began;
+        if (steady) {
+            return new Effect(
+                    replies.lastFailure == 0 ? Service.UNBROKEN : Service.RESUMED, seconds(replies.lastFailure));
+        }
+        return new Effect(replies.lastSuccess > length / 2 ? Service.PARTIAL : Service.STOPPED, seconds(length));
+    }
+
+    /** The times are in nanoseconds from the first request. */
+    private static final class Replies {
+        private long lastSuccess;
+        private long lastFailure;
+        private int inRow;
+
+        /** Returns the number of successes since the last failure. */
+        int add(boolean ok, long time) {
+            if (ok) {
+                lastSuccess = time;
+                inRow++;
+            } else {
+                lastFailure = time;
+                inRow = 0;
+            }
+            return inRow;
+        }
+    }
+
+    private static long seconds(long nanos) {
+        return Math.max(1, Math.round(nanos / 1e9));
+    }
+
+    private static SortedSet<String> names(List<Node> nodes) {
+        return new TreeSet<>(nodes.stream().map(Node::name).toList());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.compose.internal.Environment;
+import dev.faultline.compose.internal.init.Experiments.Effect;
+import dev.faultline.compose.internal.init.Experiments.Service;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What one start of the stack has shown. */
+final class Observation {
+    final Traffic traffic = new Traffic();
+
+    /** By service. */
+    final Map<String, Container> containers = new HashMap<>();
+
+    /** What became of the request while a whole group was paused. */
+    final Map<NamedGroup, Effect> withoutGroup = new HashMap<>();
+
+    /** The same for the member of a group whose pause did the most harm. */
+    final Map<NamedGroup, Map.Entry<String, Effect>> withoutMember = new HashMap<>();
+
+    /** A request that needs the stores. Empty if there is none, or if clients speak a store's own protocol. */
+    Optional<Get> request = Optional.empty();
+
+    private final Guess guess;
+    private List<NamedGroup> groups;
+
+    Observation(Guess guess) {
+        this.guess = guess;
+        this.groups = NamedGroup.of(guess);
+    }
+
+    List<NamedGroup> groups() {
+        return groups;
+    }
+
+    NamedGroup entry() {
+        return request.map(Get::entry).orElse(groups.get(0));
+    }
+
+    /** Sorts the services that are no stores into groups by what they run. The guessed entry stays first. */
+    void regroup() {
+        List<Tier> tiers = new ArrayList<>();
+        for (Tier guessed : guess.tiers()) {
+            if (guessed.isStore()) {
+                tiers.add(guessed);
+                continue;
+            }
+            for (Clues service : guessed.members) {
+                Tier tier = tiers.stream()
+                        .filter(other -> !other.isStore() && areAlike(other.first(), service, guessed))
+                        .findFirst()
+                        .orElseGet(() -> guessed.part(any -> false));
+                if (tier.members.isEmpty()) {
+                    tiers.add(tier);
+                }
+                tier.members.add(service);
+            }
+        }
+        tiers.replaceAll(tier -> guess.tiers().stream()
+                .filter(guessed -> guessed.members.equals(tier.members))
+                .findFirst()
+                .orElse(tier));
+        groups = NamedGroup.of(guess.with(tiers));
+    }
+
+    /** One program can play several roles, so it takes the same settings too, unless the files list both together. */
+    private boolean areAlike(Clues one, Clues other, Tier guessed) {
+        Function<Clues, Object> program = service -> List.of(
+                anonymous(container(service).commandLine(), service),
+                traffic.ports(service.name()).size());
+        Function<Clues, Object> settings = service -> List.of(
+                service.fullImage(),
+                service.source(),
+                service.command(),
+                service.files(),
+                container(service).written(),
+                anonymous(new TreeMap<>(Environment.variables(service.service().at())).toString(), service));
+        boolean inOneCluster = !traffic.dialed(List.of(one.name()), List.of(other.name()))
+                        .isEmpty()
+                || !traffic.dialed(List.of(other.name()), List.of(one.name())).isEmpty();
+        boolean sameProgram = program.apply(one).equals(program.apply(other));
+        return guessed.members.contains(one)
+                ? sameProgram || inOneCluster
+                : sameProgram && !inOneCluster && settings.apply(one).equals(settings.apply(other));
+    }
+
+    private static String anonymous(String text, Clues service) {
+        return text.replace(service.name(), "").replaceAll("\\d", "");
+    }
+
+    Container container(Clues service) {
+        return containers.getOrDefault(service.name(), new Container("", List.of()));
+    }
+
+    /** The groups that a request should need: the databases, or else the caches, or else the last servers of the calls. */
+    List<NamedGroup> stores() {
+        List<NamedGroup> behind = groups.stream().skip(1).toList();
+        List<NamedGroup> last = behind.stream()
+                .filter(group -> groups.stream().anyMatch(caller -> traffic.connects(caller, group)))
+                .filter(group -> groups.stream().noneMatch(called -> traffic.connects(group, called)))
+                .toList();
+        List<NamedGroup> stores = behind.stream()
+                .filter(group -> group.tier().mayBeStore()
+                        || (last.contains(group)
+                                && !container(group.part().first()).written().isEmpty()))
+                .toList();
+        List<NamedGroup> databases = stores.stream()
+                .filter(group -> group.tier().setting("cache").isEmpty())
+                .toList();
+        return Stream.of(databases, stores)
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(last);
+    }
+
+    boolean isNeeded(NamedGroup group) {
+        return withoutGroup.containsKey(group) && withoutGroup.get(group).service() == Service.STOPPED;
+    }
+
+    /**
+     * The calls of each group: its connections, without those that close a cycle. A call lets a run accept an outage,
+     * so the groups that serve the request call only groups without which it has failed.
+     */
+    Map<NamedGroup, List<NamedGroup>> calls() {
+        Map<NamedGroup, List<NamedGroup>> calls = new HashMap<>();
+        groups.forEach(group -> calls.put(group, new ArrayList<>()));
+        for (NamedGroup caller :
+                Stream.concat(Stream.of(entry()), groups.stream()).distinct().toList()) {
+            boolean serves = request.isPresent() && (caller.equals(entry()) || isNeeded(caller));
+            for (NamedGroup called : groups) {
+                if (traffic.connects(caller, called)
+                        && !caller.tier().equals(called.tier())
+                        && (!serves || isNeeded(called))
+                        && !reaches(called, caller, calls)) {
+                    calls.computeIfAbsent(caller, any -> new ArrayList<>()).add(called);
+                }
+            }
+        }
+        // A Unix socket or a shared file leaves no TCP connection.
+        for (NamedGroup group : groups) {
+            if (isNeeded(group) && !reaches(entry(), group, calls) && !reaches(group, entry(), calls)) {
+                calls.computeIfAbsent(entry(), any -> new ArrayList<>()).add(group);
+            }
+        }
+        return calls;
+    }
+
+    private static boolean reaches(NamedGroup from, NamedGroup to, Map<NamedGroup, List<NamedGroup>> calls) {
+        return from.equals(to)
+                || calls.getOrDefault(from, List.of()).stream().anyMatch(next -> reaches(next, to, calls));
+    }
+}

@@ -1,0 +1,299 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.internal.init.Experiments.Effect;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.fault.Field;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code init --observe}: finds the settings of the section on the running stack.
+ *
+ * <p>It reads ports, connections and written directories, and looks for a GET that fails while the stores are paused.
+ * With that request it pauses each group, and then single members. Last it kills the stores, because a handler that
+ * catches its error hangs in a pause but succeeds after a kill. Another request then gets a second start of the stack,
+ * since an application need not recover from the kill.
+ */
+public final class Observer {
+    /** How long an application may answer with errors after its ports have opened. */
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    /** Longer than the 30 s after which Patroni and Redis Sentinel fail over by default. */
+    private static final Duration STORE_FAILOVER = Duration.ofSeconds(40);
+
+    private static final Duration FAILOVER = Duration.ofSeconds(20);
+    private static final int SHOWN_MAX = 8;
+
+    private final Guess guess;
+    private final Credentials credentials;
+    private final List<String> given;
+    private Observation seen;
+    private Optional<String> problem = Optional.empty();
+    /** The request that failed after the kill, if the chosen one did not. */
+    private Optional<Get> substitute = Optional.empty();
+
+    /**
+     * The first four parameters are those of {@link Draft#of}.
+     *
+     * @param paths the user's candidates
+     */
+    public Observer(Collection<Service> services, Setting top, Setting written, String source, List<String> paths) {
+        paths.stream().filter(path -> !path.matches(Get.PATH)).findFirst().ifPresent(path -> {
+            throw new IllegalArgumentException(
+                    "--path: must begin with / and have only letters, digits and _./~%?&=+,:@-, as in /orders?limit=1");
+        });
+        this.guess = Guess.of(Clues.of(services, top), true);
+        this.credentials = Credentials.of(guess, written, source);
+        this.given = paths;
+        this.seen = new Observation(guess);
+    }
+
+    /** Settings that start the stack. Their port stands for {@link #reachable} and {@link #awaited}. */
+    public String trial() {
+        Lines lines = new Lines();
+        SetupDraft setup = new SetupDraft(guess, lines);
+        List<NamedGroup> groups = NamedGroup.of(guess);
+        lines.stated("client", "http://{host}:{port}/");
+        lines.stated("entry", groups.get(0).name());
+        lines.nest(
+                "groups",
+                () -> groups.forEach(group -> lines.nest(group.name(), () -> {
+                    lines.stated("nodes", group.services().toString());
+                    lines.stated("port", "80");
+                    if (group.isFirstIn(groups)) {
+                        setup.addCommand(group.tier());
+                    }
+                })));
+        setup.write();
+        return lines.toString();
+    }
+
+    /** The ports of a service that this machine may have to reach. */
+    public List<Integer> reachable(String service) {
+        return guess.tiers().stream()
+                .flatMap(tier -> tier.members.stream()
+                        .filter(member -> member.name().equals(service))
+                        .flatMap(member -> Stream.concat(guess.port(member, tier).stream(), member.ports().stream())))
+                .filter(port -> !ProxiedNetwork.TAKEN.contains(port))
+                .distinct()
+                .toList();
+    }
+
+    /** The port that must be open before the setup steps run. Only a store's is known well enough. */
+    public List<Integer> awaited(String service) {
+        boolean store = guess.tiers().stream()
+                .anyMatch(tier -> tier.isStore()
+                        && tier.members.stream()
+                                .anyMatch(member -> member.name().equals(service)));
+        return reachable(service).stream().limit(store ? 1 : 0).toList();
+    }
+
+    /**
+     * Examines the stack, and leaves its stores killed.
+     *
+     * @param progress gets a line for each result
+     * @param stopped whether the user has interrupted the command
+     */
+    public void observe(Field field, Consumer<String> progress, BooleanSupplier stopped) {
+        Optional<Get> known = substitute;
+        substitute = Optional.empty();
+        seen = new Observation(guess);
+        Experiments stack = new Experiments(field, seen.traffic, stopped);
+        try {
+            survey(stack);
+            if (!guess.served().isStore()) {
+                seen.regroup();
+                List<Get> answering = answering(stack);
+                experiment(
+                        stack,
+                        answering.stream()
+                                .filter(get -> known.stream().allMatch(one -> one.isLike(get)))
+                                .toList(),
+                        progress);
+            }
+        } catch (IllegalStateException e) {
+            seen.request = Optional.empty();
+            problem = Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether {@link #observe} needs a second start of the stack. */
+    public boolean needsAnotherStart() {
+        return substitute.isPresent();
+    }
+
+    /** Why the section has no request that needs the stores; empty if it is complete. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    /** The lines below the section's name. */
+    public String section() {
+        return new ObservedDraft(guess, seen).write(credentials);
+    }
+
+    Observation observation() {
+        return seen;
+    }
+
+    private void survey(Experiments stack) {
+        Field field = stack.field();
+        List<Tier> uncalled = Calls.uncalled(guess.tiers());
+        List<String> servers = guess.tiers().stream()
+                .flatMap(tier -> tier.members.stream()
+                        .filter(member -> !uncalled.contains(tier)
+                                || !member.service().ports().isEmpty()
+                                || tier.equals(guess.entry())))
+                .map(Clues::name)
+                .toList();
+        stack.await(field.system().startsWithin(), () -> {
+            seen.traffic.sample(field.cluster());
+            return servers.stream()
+                    .noneMatch(server -> seen.traffic.ports(server).isEmpty());
+        });
+        inspect(field);
+    }
+
+    private void inspect(Field field) {
+        seen.traffic.sample(field.cluster());
+        for (Node node : field.cluster().nodes()) {
+            long pid = field.system()
+                    .process(node)
+                    .orElseThrow(() -> new IllegalStateException(Traffic.service(node) + " has exited"))
+                    .pid();
+            seen.containers.put(Traffic.service(node), Container.on(node, pid));
+        }
+    }
+
+    /** The requests that succeed, those to the likeliest entry first. */
+    private List<Get> answering(Experiments stack) {
+        Candidates candidates = new Candidates(given, guess.tiers());
+        List<NamedGroup> servers =
+                seen.groups().stream().filter(group -> !group.tier().isStore()).toList();
+        for (NamedGroup group : servers) {
+            if (!group.tier().isBalancer()) {
+                ports(group)
+                        .forEach(port -> candidates.addPathsOf(
+                                group.tier(), stack.nodes(group).get(0), port));
+            }
+        }
+        List<NamedGroup> entries = servers.stream()
+                .filter(group -> group.equals(seen.entry())
+                        || (group.part().first().service().at().get("ports").isPresent()
+                                && !group.tier().isPooler()
+                                && !group.tier().mayBeStore()))
+                .toList();
+        long deadline =
+                stack.field().clock().nanos() + stack.field().timeout(WARM_UP).toNanos();
+        List<Get> answering = new ArrayList<>();
+        for (NamedGroup entry : entries) {
+            for (int port : ports(entry)) {
+                answering.addAll(answering(stack, candidates.at(entry, port).toList(), deadline));
+            }
+        }
+        inspect(stack.field());
+        // An application behind a gateway may publish its port too.
+        List<Get> outer = answering.stream()
+                .filter(get -> answering.stream()
+                        .map(Get::entry)
+                        .noneMatch(front ->
+                                (front.tier().isBalancer() || front.tier().isGateway())
+                                        && seen.traffic.connects(front, get.entry())))
+                .toList();
+        return outer.isEmpty() ? answering : outer;
+    }
+
+    /** A port of another protocol is given up after a few requests. A path that succeeds needs no other host. */
+    private static List<Get> answering(Experiments stack, List<Get> gets, long deadline) {
+        List<Get> answering = new ArrayList<>();
+        boolean speaksHttp = false;
+        for (int i = 0; i < gets.size() && (speaksHttp || i < SHOWN_MAX); i++) {
+            Get get = gets.get(i);
+            if (answering.stream().noneMatch(other -> other.path().equals(get.path()))) {
+                Get.Reply reply = stack.sendUntilAnswered(get, deadline);
+                speaksHttp |= reply != Get.Reply.SILENT;
+                if (reply == Get.Reply.OK) {
+                    answering.add(get);
+                }
+            }
+        }
+        return answering;
+    }
+
+    /** The open ports of its first member: those that the files name, or else all. */
+    private List<Integer> ports(NamedGroup group) {
+        String service = group.services().get(0);
+        List<Integer> named = reachable(service).stream()
+                .filter(seen.traffic.ports(service)::contains)
+                .toList();
+        return named.isEmpty() ? List.copyOf(seen.traffic.ports(service)) : named;
+    }
+
+    private void experiment(Experiments stack, List<Get> answering, Consumer<String> progress) {
+        if (answering.isEmpty()) {
+            throw new IllegalStateException("no path that init tried answered a GET in plain HTTP without a login");
+        }
+        List<NamedGroup> stores = seen.stores();
+        List<Node> storing =
+                stores.stream().flatMap(store -> stack.nodes(store).stream()).toList();
+        Get get = stores.isEmpty()
+                ? answering.get(0)
+                : stack.firstBrokenByPause(storing, answering).orElseThrow(() -> needless(answering, stores));
+        progress.accept("trying " + get + " on port " + get.port() + " of "
+                + get.entry().name());
+        seen.request = Optional.of(get);
+        stack.awaitService(get);
+        for (NamedGroup group : seen.groups()) {
+            pause(stack, group, get, progress);
+        }
+        if (!stores.isEmpty()) {
+            stack.kill(storing);
+            if (stack.firstBroken(List.of(get)).isEmpty()) {
+                substitute = Optional.of(stack.firstBroken(answering).orElseThrow(() -> needless(answering, stores)));
+                progress.accept(get + " still succeeds after a kill of the stores, so another path must be tried");
+            }
+        }
+    }
+
+    private void pause(Experiments stack, NamedGroup group, Get get, Consumer<String> progress) {
+        List<Node> nodes = stack.nodes(group);
+        if (!group.equals(get.entry())) {
+            Effect effect = stack.pause(nodes, group.isSplit() ? FAILOVER : Experiments.BRIEF, get);
+            seen.withoutGroup.put(group, effect);
+            progress.accept("paused " + group.name() + ": " + effect);
+        }
+        if (nodes.size() < 2 || !(group.equals(get.entry()) || seen.isNeeded(group))) {
+            return;
+        }
+        // Any member of a cluster may be its leader, whereas stateless replicas are all alike.
+        boolean cluster = group.tier().isStore()
+                || !seen.traffic.dialed(group.services(), group.services()).isEmpty();
+        for (Node node : cluster ? nodes : nodes.subList(0, 1)) {
+            String member = node.member() == null ? node.name() : node.member().name();
+            Effect effect = stack.pause(List.of(node), cluster ? STORE_FAILOVER : FAILOVER, get);
+            seen.withoutMember.put(group, Map.entry(member, effect));
+            progress.accept("paused only the member " + member + ": " + effect);
+            if (effect.service() != Experiments.Service.UNBROKEN) {
+                return;
+            }
+        }
+    }
+
+    private static IllegalStateException needless(List<Get> answering, List<NamedGroup> stores) {
+        String paths =
+                answering.stream().map(Get::path).distinct().limit(SHOWN_MAX).collect(Collectors.joining(" "));
+        return new IllegalStateException("every path that answered does so without "
+                + String.join(" and ", NamedGroup.names(stores)) + " too, and would hide an outage: " + paths
+                + (answering.size() > SHOWN_MAX ? " and more" : ""));
+    }
+}
