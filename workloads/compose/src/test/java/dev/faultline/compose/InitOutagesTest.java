@@ -85,8 +85,8 @@ class InitOutagesTest extends SmallProject {
     @CsvSource({
         "postgres, /var/lib/postgresql/data, /wal, false",
         "postgres, /var/lib/postgresql/data, /backups, true",
-        "zookeeper, /data, /datalog, false",
-        "zookeeper, /data, /logs, true",
+        "zookeeper, /var/lib/zookeeper, /datalog, false",
+        "zookeeper, /var/lib/zookeeper, /logs, true",
         "a/app, /data, /uploads, false"
     })
     void one_of_two_volumes_holds_all_data_only_if_the_other_is_for_something_else(

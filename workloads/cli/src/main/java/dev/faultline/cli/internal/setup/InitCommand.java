@@ -124,10 +124,11 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println("recommended: ./faultline init --observe " + file
                     + " starts the services, and replaces these guesses with what it sees");
         }
-        return next(added);
+        return next(added, false);
     }
 
-    private int next(String added) {
+    /** @param tried whether the client of the section has succeeded on the running stack */
+    private int next(String added, boolean tried) {
         if (UNFINISHED.matcher(added).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
@@ -135,7 +136,7 @@ public final class InitCommand implements Callable<Integer> {
             SystemUnderTest system = ComposeSystem.of(file.toString());
             String run = run(system, classPath.defaultWorkload(List.of(system)).name());
             System.out.println(
-                    added.contains("# Guess:") && !added.contains("# Observed: it succeeds")
+                    added.contains("# Guess:") && !tried
                             ? "next: ./faultline init --check " + file + " to try the guesses; if it passes, " + run
                             : "next: " + run);
         }
@@ -178,7 +179,7 @@ public final class InitCommand implements Callable<Integer> {
             return check ? check() : ExitCode.VALID;
         }
         print("written to " + file + ":", section.text());
-        return check ? check() : next(section.text());
+        return check ? check() : next(section.text(), observer.hasRequest());
     }
 
     private static void print(String heading, String section) {

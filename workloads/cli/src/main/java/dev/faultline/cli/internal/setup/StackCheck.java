@@ -154,6 +154,9 @@ final class StackCheck {
         try {
             runner.run();
         } catch (RuntimeException e) {
+            if (Interrupted.isEnding()) {
+                return; // The temporary directory is removed at the same time, so the run cannot store its files.
+            }
             if (!report.isInspected()) {
                 throw e; // There was no cluster, so the message is all that is known.
             }

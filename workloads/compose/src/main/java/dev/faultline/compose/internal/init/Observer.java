@@ -137,6 +137,11 @@ public final class Observer {
         return problem;
     }
 
+    /** Whether the client of the section is a request that was observed. */
+    public boolean hasRequest() {
+        return seen.request.isPresent();
+    }
+
     /** The lines below the section's name. */
     public String section() {
         return new ObservedDraft(guess, seen).write(credentials);
