@@ -324,7 +324,8 @@ final class Tier {
         boolean another = ConfigFiles.mounts(first().service().at()).stream()
                 .filter(point -> point.kind().equals("volume") && !point.readOnly())
                 .map(MountPoint::target)
-                .filter(target -> find("data-from").isEmpty() || !words("data").contains(target))
+                // A role's container often has the volume of the product's main role too, and leaves it empty.
+                .filter(target -> setting("role-of").isEmpty() || known.isEmpty())
                 .anyMatch(target ->
                         mayHoldData(target) && common.stream().noneMatch(one -> (target + "/").startsWith(one + "/")));
         return common.size() == 1 && !another && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
