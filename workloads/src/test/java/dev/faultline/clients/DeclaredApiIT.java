@@ -10,6 +10,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.workloads.queue.Queue;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
 import java.io.IOException;
@@ -42,6 +43,12 @@ class DeclaredApiIT {
                 "login", Map.of("request", "POST /login {password}", "capture", Map.of("token", "/token")),
                 "headers", Map.of("Authorization", "Bearer {token}"),
                 "set", Map.of("add", "POST /orders {value}", "read", readOrders),
+                "queue",
+                        Map.of(
+                                "enqueue",
+                                "PUT /old-queue/{key} {value}",
+                                "dequeue",
+                                Map.of("request", "DELETE /old-queue/{key}", "absent", 404)),
                 "register", Map.of("read", readItem, "write", "PUT /items/{key} {value}", "cas", PUT));
         Login login = new Login(Optional.empty(), Optional.of(TokenApi.PASSWORD));
         ClientKind kind = ClientKinds.of(declaration, Ports.client(80), Path.of(""), login, Map.of());
@@ -125,6 +132,11 @@ class DeclaredApiIT {
 
         assertThat(verdict.sentence()).containsOnlyOnce("there is no cursor or link at /next");
         assertThat(verdict.advice().orElseThrow()).startsWith("what to do (unread-replies)");
+    }
+
+    @Test
+    void elements_that_nobody_enqueued_get_a_hint() throws Exception {
+        assertThat(run(Bug.NONE, new Queue(), PAGES).story()).anyMatch(line -> line.endsWith("from before the test"));
     }
 
     @Test

@@ -44,6 +44,7 @@ final class TokenApi implements AutoCloseable {
     private int logins;
     private int uses;
     private int chances;
+    private int oldElements = 3;
 
     TokenApi(Bug bug) throws IOException {
         this.bug = bug;
@@ -85,6 +86,10 @@ final class TokenApi implements AutoCloseable {
                 orders.add(body);
             }
             return new Answer(201, "stored for " + token);
+        }
+        if (path.startsWith("/old-queue")) {
+            boolean empty = exchange.getRequestMethod().equals("DELETE") && oldElements-- <= 0;
+            return new Answer(empty ? 404 : 200, 900_000 + oldElements);
         }
         if (path.equals("/orders")) {
             long page = Long.parseLong(exchange.getRequestURI().getQuery().replace("page=", ""));

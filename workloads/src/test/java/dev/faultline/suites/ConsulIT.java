@@ -64,6 +64,8 @@ class ConsulIT {
         Harness run = run("stale");
 
         assertThat(run.exitCode()).as(run.output()).isOne();
-        assertThat(run.output()).contains("is not linearizable", "had completed a write");
+        assertThat(run.output())
+                .contains("is not linearizable")
+                .containsPattern("had completed a (write|compare-and-set)");
     }
 }

@@ -11,6 +11,7 @@ import dev.faultline.harness.store.VerdictRecord.Cited;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,9 @@ final class DeclarationHints {
                 pageSize(reads, writes).ifPresent(remarks::add);
             }
         }
+        if (run.earlier().operations().isEmpty()) {
+            olderElement(history).ifPresent(remarks::add);
+        }
         Map<Operation, String> replies = ReplyLog.read(run.folder(), quoted);
         quoted.stream()
                 .filter(replies::containsKey)
@@ -79,6 +83,20 @@ final class DeclarationHints {
 
     private static @Nullable Object result(Operation read) {
         return read.argument() instanceof List ? read.withoutKey().result() : read.result();
+    }
+
+    /** A queue is not read before the load, because that would change it. */
+    private static Optional<String> olderElement(History history) {
+        Map<@Nullable Object, Integer> enqueued = new HashMap<>();
+        history.operations().stream()
+                .filter(operation -> operation.function().equals("enqueue"))
+                .forEach(enqueue -> enqueued.putIfAbsent(enqueue.argument(), enqueue.invokedRank()));
+        return history.ok("dequeue").stream()
+                .filter(dequeue -> result(dequeue) != null
+                        && enqueued.getOrDefault(dequeue.result(), Operation.NEVER) > dequeue.completedRank())
+                .findFirst()
+                .map(dequeue -> result(dequeue) + " was dequeued before any client had enqueued it: the queue may have"
+                        + " had data from before the test");
     }
 
     private static Optional<String> pageSize(List<Operation> reads, int writes) {

@@ -70,6 +70,7 @@ record RequestTemplate(
             throw form.get().wrong("cannot be combined with a body in the request");
         }
         Optional<String> content = form.map(RequestTemplate::form).or(() -> text);
+        maskSecrets(line.group(2) + " " + content.orElse(""));
         content.ifPresent(given -> headers.putIfAbsent(
                 TYPE, Template.of(form.isPresent() ? FORM : type(given), Escape.HEADER, List.of())));
         return new RequestTemplate(
@@ -79,6 +80,14 @@ record RequestTemplate(
                 content.map(given -> form.isPresent()
                         ? request.parse(whole -> Template.of(given, Escape.URL, allowed))
                         : request.parse(whole -> body(given, headers, allowed))));
+    }
+
+    /** Messages and logs quote requests. */
+    private static void maskSecrets(String request) {
+        Secret.in(request).stream()
+                .map(Secret.Found::secret)
+                .filter(secret -> !Template.PLACEHOLDER.matcher(secret.value()).find())
+                .forEach(Secrets::add);
     }
 
     private static Template header(Declared header, Collection<String> allowed) {

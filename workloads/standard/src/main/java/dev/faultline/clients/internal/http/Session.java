@@ -45,7 +45,7 @@ final class Session {
      */
     Map<String, Object> credentials(Sender sender, long deadline)
             throws DefiniteFailure, UnusableReply, InterruptedException {
-        Map<String, Object> known = current.get();
+        Map<String, Object> known = Objects.requireNonNull(current.get());
         if (!known.isEmpty()) {
             return known;
         }
@@ -53,7 +53,7 @@ final class Session {
             throw new DefiniteFailure("no reply in the time that --op-timeout allows");
         }
         try {
-            known = current.get();
+            known = Objects.requireNonNull(current.get());
             if (known.isEmpty()) {
                 known = logIn(sender, deadline);
                 current.set(known);

@@ -177,6 +177,12 @@ class RepliesTest extends ScriptedClients {
     }
 
     @Test
+    void a_quoted_request_has_no_secret() {
+        assertThatThrownBy(() -> checkBeforeLoad("set", set("GET /o?api_key=in-the-query"), ok("[9]")))
+                .hasMessageContaining("GET /o?api_key=*** got");
+    }
+
+    @Test
     void an_error_of_the_server_or_a_set_that_does_not_exist_yet_stops_nothing() throws Exception {
         assertThat(checkBeforeLoad("set", set("GET /o"), reply(503, ""))).isEmpty();
         assertThat(checkBeforeLoad("set", set("GET /o"), CLOSE)).isEmpty();
