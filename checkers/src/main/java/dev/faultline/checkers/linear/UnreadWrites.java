@@ -2,7 +2,6 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.HoldsKeys;
-import dev.faultline.checkers.internal.HoldsKeys.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +24,7 @@ final class UnreadWrites {
     private final HoldsKeys model;
 
     /** For each entry, the latest end of a kept operation that needs it. */
-    private final Map<Entry, Integer> neededUntil = new HashMap<>();
+    private final Map<HoldsKeys.Entry, Integer> neededUntil = new HashMap<>();
 
     private UnreadWrites(HoldsKeys model) {
         this.model = model;
@@ -70,10 +69,10 @@ final class UnreadWrites {
     }
 
     private boolean mayBeRead(Operation crashed) {
-        for (Entry put : model.puts(crashed)) {
+        for (HoldsKeys.Entry put : model.puts(crashed)) {
             int until = Math.max(
                     neededUntil.getOrDefault(put, -1),
-                    neededUntil.getOrDefault(new Entry(put.key(), HoldsKeys.ANY), -1));
+                    neededUntil.getOrDefault(new HoldsKeys.Entry(put.key(), HoldsKeys.ANY), -1));
             if (until > crashed.invokedRank() || HoldsKeys.ANY.equals(put.value())) {
                 return true;
             }
