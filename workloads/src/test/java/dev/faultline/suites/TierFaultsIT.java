@@ -36,6 +36,7 @@ class TierFaultsIT {
                 "--workload=unique-ids",
                 "--schedule=" + schedule,
                 "--time-limit=" + seconds,
+                "--concurrency=4", // each client is a Python process, which must have started before the first fault
                 "--rate=60");
     }
 
@@ -45,7 +46,7 @@ class TierFaultsIT {
 
     @Test
     void clients_see_exactly_the_requested_errors() throws IOException, InterruptedException {
-        Harness run = run(STACK.resolve("schedule.json"), 15);
+        Harness run = run(STACK.resolve("schedule.json"), 18);
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(history()).anyMatch(line -> line.contains("ConnectionResetError"));
