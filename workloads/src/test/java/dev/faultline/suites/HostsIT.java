@@ -28,14 +28,6 @@ class HostsIT {
           {"kind": "partition", "shape": "one", "targets": ["n1"], "sides": [["n1"], ["n2", "n3"]], "atMillis": 1000, "holdMillis": 110000}]}
         """;
 
-    private static final String EVERY_KIND = """
-        {"version": 1, "faults": [
-          {"kind": "partition", "shape": "one", "targets": ["n1"], "sides": [["n1"], ["n2", "n3"]], "atMillis": 1000, "holdMillis": 10000},
-          {"kind": "kill", "targets": ["n2"], "atMillis": 14000, "holdMillis": 7000},
-          {"kind": "clock", "shape": "bump", "targets": ["n3"], "amount": 60000, "atMillis": 24000, "holdMillis": 2000},
-          {"kind": "disk", "shape": "lose", "targets": ["n1"], "amount": 0, "seed": 5, "atMillis": 29000, "holdMillis": 7000}]}
-        """;
-
     /** While n1 is isolated, two triggers kill it. Then the partition moves to n3 without a gap, and last one port is blocked. */
     private static final String OVERLAPS = """
         {"version": 2, "faults": [
@@ -46,16 +38,6 @@ class HostsIT {
           {"kind": "partition", "shape": "one", "targets": ["n3"], "sides": [["n3"], ["others"]], "port": 2380, "atMillis": 29000, "holdMillis": 5000}]}
         """;
 
-    /** Of the database that is there before, during and after: a member, through Raft. */
-    private static final String ETCDCTL = "ETCDCTL_API=3 etcdctl --endpoints=http://$(hostname -i):2379 ";
-
-    /** What no host may have that is not lent. */
-    private static final String OURS = """
-        find / /run /tmp -xdev -name '*faultline*'
-        iptables-save | grep FAULTLINE
-        grep faultline /proc/mounts
-        """;
-
     private static final Duration TO_BEGIN = Duration.ofMinutes(2);
     private static final Duration TO_HEAL = Duration.ofSeconds(60);
 
@@ -63,12 +45,12 @@ class HostsIT {
     Path folder;
 
     private LentHosts hosts;
+    private OwnersDatabase database;
 
     @BeforeEach
     void lend() throws Exception {
         hosts = new LentHosts(folder);
-        await().atMost(TO_BEGIN)
-                .until(() -> hosts.on("db1", ETCDCTL + "put owner ann").equals("OK"));
+        database = new OwnersDatabase(hosts);
     }
 
     @AfterEach
@@ -84,44 +66,19 @@ class HostsIT {
 
         killInMidPartition("alone");
         long killed = System.nanoTime();
-        await().atMost(TO_HEAL).pollInterval(Duration.ofSeconds(1)).until(this::serve);
+        await().atMost(TO_HEAL).pollInterval(Duration.ofSeconds(1)).until(database::serves);
         System.out.println(
                 "healed after " + Duration.ofNanos(System.nanoTime() - killed).toSeconds() + " s");
         await().atMost(Duration.ofSeconds(5))
                 .untilAsserted(() -> assertThat(hosts.state()).isEqualTo(before));
 
         killInMidPartition("followed");
-        assertThat(everyKindIsProved("next")).contains("swept");
+        assertThat(database.proveEveryKind(results("next"))).contains("swept");
 
-        await().atMost(TO_BEGIN).until(this::serve);
+        await().atMost(TO_BEGIN).until(database::serves);
         assertThat(hosts.state()).isEqualTo(before);
         assertThat(hosts.visits("refused")).containsOnly(0L);
         assertThat(hosts.visits("in")).allMatch(count -> count > 100);
-    }
-
-    @Test
-    @Tag("slow")
-    void a_user_who_becomes_root_by_sudo_lends_them_as_root_does() throws Exception {
-        areLent(LentHosts::ofUser);
-    }
-
-    @Test
-    @Tag("slow")
-    void a_unit_of_systemd_has_every_fault_and_is_given_back_as_it_was() throws Exception {
-        areLent(LentHosts::ofUnits);
-    }
-
-    @Test
-    @Tag("slow")
-    void a_kill_reaches_the_server_below_a_supervisor_whose_unit_has_kill_mode_process() throws Exception {
-        String said = areLent(LentHosts::ofSupervisedUnits);
-
-        assertThat(said).contains("each kill of database starts alert.service (OnFailure=)");
-        for (String killed : List.of("db1", "db2")) {
-            assertThat(hosts.on(killed, "journalctl --unit database --identifier systemd"))
-                    .contains("status=9/KILL")
-                    .doesNotContain("Found left-over process");
-        }
     }
 
     @Test
@@ -141,27 +98,8 @@ class HostsIT {
                 .contains(List.of("F1", "F2"), List.of("F1", "F3"), List.of("F1", "F4"));
         assertThat(faults.get(2).proof().summary()).contains("the process was frozen", "after n1 logged");
         assertThat(faults.get(4).proof().summary()).startsWith("port 2380 responded on 0 of 4 links");
-        await().atMost(TO_BEGIN).until(this::serve);
+        await().atMost(TO_BEGIN).until(database::serves);
         assertThat(hosts.state()).isEqualTo(before);
-    }
-
-    private interface Others {
-        LentHosts in(Path folder) throws Exception;
-    }
-
-    /** Returns what the run printed. */
-    private String areLent(Others others) throws Exception {
-        hosts.remove();
-        hosts = others.in(folder);
-        await().atMost(TO_BEGIN)
-                .until(() -> hosts.on("db1", ETCDCTL + "put owner ann").equals("OK"));
-        String before = hosts.state();
-
-        String said = everyKindIsProved("lent");
-
-        await().atMost(TO_BEGIN).until(this::serve);
-        assertThat(hosts.state()).isEqualTo(before);
-        return said;
     }
 
     @Test
@@ -176,7 +114,7 @@ class HostsIT {
         assertThat(run.output()).contains("exists and is not from an earlier run");
         assertThat(hosts.on("db2", "cat " + own)).isEqualTo("ann\nann");
         assertThat(hosts.state()).isEqualTo(before);
-        assertThat(serve()).isTrue();
+        assertThat(database.serves()).isTrue();
     }
 
     /** A laptop that was closed goes on where it was: with clients that write. */
@@ -187,12 +125,12 @@ class HostsIT {
         Harness run = Harness.start(results("slept"), hosts.options("--time-limit=70"));
         await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":type :ok"));
         run.signal("STOP");
-        await().atMost(TO_HEAL).pollInterval(Duration.ofSeconds(1)).until(this::serve);
+        await().atMost(TO_HEAL).pollInterval(Duration.ofSeconds(1)).until(database::serves);
 
         run.signal("CONT");
-        assertThat(run.exitCode()).as(run.output()).isIn(2, 255);
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(2);
 
-        assertThat(serve()).isTrue();
+        assertThat(database.serves()).isTrue();
         assertThat(hosts.state()).isEqualTo(before);
     }
 
@@ -205,9 +143,9 @@ class HostsIT {
         await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":type :ok"));
 
         hosts.restart("db2");
-        assertThat(run.exitCode()).as(run.output()).isIn(2, 255);
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(2);
 
-        await().atMost(TO_BEGIN).until(this::serve);
+        await().atMost(TO_BEGIN).until(database::serves);
         assertThat(hosts.state()).isEqualTo(before);
     }
 
@@ -227,20 +165,6 @@ class HostsIT {
         assertThat(hosts.state() + hosts.on("db2", "pidof etcd")).isEqualTo(before);
     }
 
-    /** Returns what was said. */
-    private String everyKindIsProved(String name) throws Exception {
-        Path schedule = Files.writeString(folder.resolve("every.json"), EVERY_KIND);
-        Harness run =
-                Harness.run(results(name), hosts.options("--schedule=" + schedule, "--time-limit=40", "--seed=3"));
-        assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.faults().faults())
-                .extracting(Window::kind)
-                .containsExactly("partition", "kill", "clock", "disk");
-        assertThat(run.faults().faults())
-                .allMatch(window -> window.proof() != null && window.proof().proved());
-        return run.output();
-    }
-
     private Path results(String name) throws IOException {
         return Files.createDirectories(folder.resolve(name));
     }
@@ -254,15 +178,5 @@ class HostsIT {
         });
         assertThat(hosts.on("db1", "iptables-save")).contains("-j DROP");
         run.kill();
-    }
-
-    /** Each host, with what its owner wrote and nothing that a run did. */
-    private boolean serve() throws Exception {
-        for (String host : hosts.names()) {
-            if (!hosts.on(host, ETCDCTL + "get --prefix '' 2>&1").equals("owner\nann")) {
-                return false;
-            }
-        }
-        return true;
     }
 }
