@@ -99,7 +99,6 @@ class AlertsIT {
             --plot=rate(up)                  | --plot: rate(up):
             --plot=up[1m]                    | --plot: up[1m]: must be a number or an instant vector
             --scrape=2381                    | --scrape: Prometheus cannot scrape n1:2381
-            --objective=alert:kill=Sond<10s  | no alerting rule "Sond"
             """)
     void a_mistake_that_only_prometheus_finds_ends_the_run_before_the_load(String option, String message)
             throws IOException, InterruptedException {
@@ -108,9 +107,7 @@ class AlertsIT {
         assertThat(run.exitCode()).as(run.output()).isEqualTo(254);
         assertThat(run.output()).contains(message).doesNotContain("\tat ");
         assertThat(run.hasRecorded(":invoke")).isFalse();
-        assertThat(run.output().contains("  cluster "))
-                .as(run.output())
-                .isEqualTo(option.matches("--(scrape|objective).*"));
+        assertThat(run.output().contains("  cluster ")).as(run.output()).isEqualTo(option.startsWith("--scrape"));
     }
 
     @Test

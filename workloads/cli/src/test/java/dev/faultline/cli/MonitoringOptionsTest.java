@@ -23,6 +23,7 @@ class MonitoringOptionsTest {
             --scrape 2379 --prometheus prometheus      | --prometheus: uses its own configuration
             --scrape 2379 --system single-leader       | needs provider docker
             --scrape 2379/m?a=5%                       | write %25
+            RULES --objective alert:kill=MemberDwn<5s  | no alerting rule "MemberDwn"
             --plot up                                  | --scrape: is missing
             --objective alert:kill=Down<5s             | needs --alert-rules and --scrape, or --prometheus
             RULES --objective alert:pause=Down<5s      | pause

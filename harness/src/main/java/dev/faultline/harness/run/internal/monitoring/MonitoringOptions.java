@@ -77,6 +77,9 @@ public record MonitoringOptions(Monitoring given) {
                 requireAmong("--objective", "target", raises.faults().target(), targets);
             }
         }
+        RuleFile.alerts(RuleFile.readAll(monitoring.alertRules()))
+                .filter(any -> monitoring.prometheus().isEmpty())
+                .ifPresent(names -> requireAlerts(onAlerts(objectives), names));
         return monitoring;
     }
 
@@ -136,7 +139,6 @@ public record MonitoringOptions(Monitoring given) {
                 throw new IllegalArgumentException("--alert-rules: " + file + " is not a readable file");
             }
         }
-        RuleFile.readAll(monitoring.alertRules());
         if (monitoring.plot().stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException("--plot: must be a PromQL expression, such as up");
         }

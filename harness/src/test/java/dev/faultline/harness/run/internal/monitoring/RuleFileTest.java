@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class RuleFileTest {
     @TempDir
@@ -25,45 +27,78 @@ class RuleFileTest {
         return new String(file.content(), StandardCharsets.UTF_8);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"\n", "\r\n"})
-    void every_prometheus_rule_among_manifests_is_loaded_and_keeps_its_lines(String lineEnd) throws IOException {
-        List<RuleFile> files = read("""
-            ---
-            kind: Service
-            spec: {ports: []}
-            --- # rules
-            spec:
-              groups:
-            # a comment
-                - name: app
-                  partial_response_strategy: warn
-                  rules: [{alert: Down, expr: up == 0}]
-            kind: PrometheusRule
-            metadata:
-              name: app
-            ---
-            kind: "PrometheusRule"
-            spec: {groups: []}
-            """.replace("\n", lineEnd));
-
-        assertThat(files)
-                .map(RuleFileTest::text)
-                .containsExactly(
-                        "\n".repeat(5)
-                                + "  groups:\n# a comment\n    - name: app\n\n      rules: [{alert: Down, expr: up == 0}]\n\n\n\n",
-                        "\n".repeat(15) + " {groups: []}\n");
+    private static Object yaml(String text) {
+        return new Load(LoadSettings.builder().build()).loadFromString(text);
     }
 
     @Test
-    void a_plain_rule_file_stays_as_it_is() throws IOException {
-        String plain = "groups:\n- name: a\n  rules:\n  - alert: A\n    labels:\n      kind: PrometheusRule\n";
-        assertThat(read(plain)).map(RuleFileTest::text).containsExactly(plain);
+    void every_prometheus_rule_among_manifests_is_loaded_and_keeps_its_lines() throws IOException {
+        List<RuleFile> files = read("""
+            ---
+            {apiVersion: v1, kind: Service, spec: {ports: []}}
+            ---
+            apiVersion: monitoring.coreos.com/v1
+            kind: PrometheusRule
+            spec:
+              groups:
+                - name: app
+                  limit: 5
+                  partial_response_strategy: warn
+                  rules:
+                    - alert: Down
+                      expr: |
+                        up{job="a"}
+                          == 0
+                      for: 1s
+            ---
+            kind: List
+            items: [{kind: PrometheusRule, spec: {groups: [{name: app, rules: [{alert: Other, expr: up}]}]}}]
+            ---
+            """);
+
+        assertThat(RuleFile.alerts(files)).contains(List.of("Down", "Other"));
+        assertThat(yaml(text(files.get(0)))).isEqualTo(yaml("""
+            groups: [{name: app, limit: 5, rules: [{alert: Down, expr: "up{job=\\"a\\"}\\n  == 0\\n", for: 1s}]}]
+            """));
+        assertThat(text(files.get(0)).lines()).element(15).asString().contains("\"for\"");
+    }
+
+    @Test
+    void the_labels_of_a_group_go_to_its_own_rules_whose_labels_win() throws IOException {
+        List<RuleFile> files = read("""
+            groups:
+              - name: a
+                labels: {team: a, severity: low}
+                rules:
+                  - &page {alert: A, expr: up, labels: {severity: page}}
+                  - {<<: *page, alert: B}
+                  - {record: c, expr: up}
+              - {name: b, rules: [*page]}
+            """);
+
+        assertThat(yaml(text(files.get(0)))).isEqualTo(yaml("""
+            groups:
+              - name: a
+                rules:
+                  - {alert: A, expr: up, labels: {severity: page, team: a}}
+                  - {alert: B, expr: up, labels: {severity: page, team: a}}
+                  - {record: c, expr: up, labels: {severity: low, team: a}}
+              - {name: b, rules: [{alert: A, expr: up, labels: {severity: page}}]}
+            """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"groups: [", "groups: &self [*self]"})
+    void what_cannot_be_read_is_left_to_prometheus(String text) throws IOException {
+        List<RuleFile> files = read(text);
+
+        assertThat(files).map(RuleFileTest::text).containsExactly(text);
+        assertThat(RuleFile.alerts(files)).isEmpty();
     }
 
     @Test
     void manifests_without_rules_are_rejected() {
         assertThatThrownBy(() -> read("kind: ServiceMonitor\nspec: {}"))
-                .hasMessageEndingWith("rules.yaml has no YAML document with the line \"kind: PrometheusRule\"");
+                .hasMessageEndingWith("rules.yaml has neither groups nor a PrometheusRule with a spec");
     }
 }
