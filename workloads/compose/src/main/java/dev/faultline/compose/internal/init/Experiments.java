@@ -16,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Takes nodes of the running stack away, and sends requests meanwhile. It sends one request at a time: requests that
@@ -122,7 +123,9 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
         await(
                 BRIEF,
                 () -> broken.addAll(gets.stream()
-                        .filter(get -> send(get, List.of()) != Get.Reply.OK && send(get, List.of()) != Get.Reply.OK)
+                        .filter(get -> Stream.generate(() -> send(get, List.of()))
+                                .limit(2)
+                                .noneMatch(Get.Reply.OK::equals))
                         .limit(1)
                         .toList()));
         return broken.stream().findFirst();

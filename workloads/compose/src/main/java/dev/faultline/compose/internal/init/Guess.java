@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which services of a Compose file seem to be the system under test, and how they depend on each other.
@@ -110,6 +111,19 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 && (tier.isGateway()
                         || (tier.calls.isEmpty() && tier.containers() > 1)
                         || PortGuess.of(tier.first(), tier, all, services).isPresent());
+    }
+
+    /** The application with a published port that clients may connect to instead of the guessed store. */
+    Optional<Tier> webEntry() {
+        return Calls.uncalled(tiers).stream()
+                .filter(tier -> served().isStore()
+                        && tier.isPublished()
+                        && !behind(tier).mayBeStore())
+                .findFirst();
+    }
+
+    Guess enteredAt(Tier entry) {
+        return with(Stream.concat(Stream.of(entry), tiers.stream()).distinct().toList());
     }
 
     /** The same services in other tiers. */

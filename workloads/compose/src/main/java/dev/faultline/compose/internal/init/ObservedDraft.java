@@ -53,6 +53,9 @@ final class ObservedDraft {
         if (seen.request.isPresent()) {
             lines.observed("entry", seen.entry().name(), "it answers the client's request.");
         } else {
+            guess.webEntry()
+                    .ifPresent(web -> lines.comment("Guess: " + web.name()
+                            + " is only a console. To test through it instead, delete this section and use --path."));
             lines.guessed("entry", seen.entry().name(), "clients connect to this group.");
         }
     }

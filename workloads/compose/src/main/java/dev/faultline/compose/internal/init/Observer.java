@@ -52,7 +52,12 @@ public final class Observer {
             throw new IllegalArgumentException(
                     "--path: must begin with / and have only letters, digits and _./~%?&=+,:@-, as in /orders?limit=1");
         });
-        this.guess = Guess.of(Clues.of(services, top), true);
+        Guess guessed = Guess.of(Clues.of(services, top), true);
+        // A console calls its store directly.
+        this.guess = guessed.webEntry()
+                .filter(web -> !paths.isEmpty() || web.calls.stream().anyMatch(Tier::isApplication))
+                .map(guessed::enteredAt)
+                .orElse(guessed);
         this.credentials = Credentials.of(guess, written, source);
         this.given = paths;
         this.seen = new Observation(guess);
@@ -194,7 +199,7 @@ public final class Observer {
         }
         List<NamedGroup> entries = servers.stream()
                 .filter(group -> group.equals(seen.entry())
-                        || (group.part().first().service().at().get("ports").isPresent()
+                        || (group.part().isPublished()
                                 && !group.tier().isPooler()
                                 && !group.tier().mayBeStore()))
                 .toList();

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +25,7 @@ final class Traffic {
 
     private static final Pattern LOOPBACK = Pattern.compile("(?:\\[::ffff:)?127\\..*|\\[::1]");
 
-    private final Map<String, SortedSet<Integer>> listening = new HashMap<>();
+    private final Map<String, NavigableSet<Integer>> listening = new HashMap<>();
     private final Set<Link> links = new HashSet<>();
 
     private record Link(String from, String to, int port) {}
@@ -49,7 +49,7 @@ final class Traffic {
     void add(String service, String listing, Map<String, String> services) {
         List<Matcher> sockets =
                 listing.lines().map(SOCKET::matcher).filter(Matcher::matches).toList();
-        SortedSet<Integer> own = listening.computeIfAbsent(service, any -> new TreeSet<>());
+        NavigableSet<Integer> own = listening.computeIfAbsent(service, any -> new TreeSet<>());
         sockets.stream()
                 .filter(socket -> socket.group(1).equals("LISTEN"))
                 .filter(socket -> !LOOPBACK.matcher(socket.group(2)).matches())
@@ -69,7 +69,7 @@ final class Traffic {
         }
     }
 
-    SortedSet<Integer> ports(String service) {
+    NavigableSet<Integer> ports(String service) {
         return listening.getOrDefault(service, new TreeSet<>());
     }
 

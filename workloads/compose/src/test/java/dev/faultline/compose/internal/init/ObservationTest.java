@@ -115,6 +115,24 @@ class ObservationTest {
     }
 
     @Test
+    void an_unknown_image_before_a_cluster_is_the_entry_if_it_calls_an_application_or_the_user_gives_a_path()
+            throws IOException {
+        String stack = """
+                services:
+                  front: {image: a/edge, ports: [80], depends_on: [%s]}
+                  flags: {image: a/flags, scale: 2, depends_on: [kv]}
+                  kv: {image: etcd, scale: 3}
+                """;
+        Files.writeString(file, stack.formatted("flags"));
+        assertThat(new ObservedSection(file, Map.of(), List.of()).text()).contains("entry: front");
+
+        Files.writeString(file, stack.formatted("kv"));
+        assertThat(new ObservedSection(file, Map.of(), List.of()).text())
+                .contains("entry: kv", "front is only a console");
+        assertThat(new ObservedSection(file, Map.of(), List.of("/a")).text()).contains("entry: front");
+    }
+
+    @Test
     void a_path_that_would_need_escapes_is_rejected() {
         assertThatThrownBy(() -> new ObservedSection(file, Map.of(), List.of("/a\" #${B}")))
                 .hasMessageStartingWith("--path: must begin with /");
