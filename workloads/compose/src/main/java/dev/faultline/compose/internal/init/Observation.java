@@ -99,11 +99,12 @@ final class Observation {
         return containers.getOrDefault(service.name(), new Container("", List.of()));
     }
 
-    /** The groups that a request should need: the databases, or else the caches, or else the last servers of the calls. */
+    /** The groups that a request should need: the databases, or else the caches, or else the servers that call no other. */
     List<NamedGroup> stores() {
         List<NamedGroup> behind = groups.stream().skip(1).toList();
+        // No connection shows a store that none of the tried paths needs, so every server that calls no other counts.
         List<NamedGroup> last = behind.stream()
-                .filter(group -> groups.stream().anyMatch(caller -> traffic.connects(caller, group)))
+                .filter(group -> !traffic.ports(group.services().get(0)).isEmpty())
                 .filter(group -> groups.stream().noneMatch(called -> traffic.connects(group, called)))
                 .toList();
         List<NamedGroup> stores = behind.stream()
