@@ -23,7 +23,7 @@ final class CallFields {
             EnumSet.of(Part.OK, Part.UNKNOWN, Part.FOUND, Part.MISSING, Part.SWAPPED, Part.COMMITTED, Part.ABORTED);
 
     /** An HTTP status as text, such as {@code 200 OK}. */
-    private static final Pattern STATUS_LINE = Pattern.compile("[1-5]\\d\\d( .*)?");
+    static final Pattern STATUS_LINE = Pattern.compile("[1-5]\\d\\d( .*)?");
 
     /**
      * One field.

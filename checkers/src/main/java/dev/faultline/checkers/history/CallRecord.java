@@ -130,7 +130,7 @@ final class CallRecord {
         }
         if (is(Part.COMMITTED, false) || is(Part.ABORTED, true)) {
             // A client that got no answer to its commit may also record that the transaction did not commit.
-            boolean unanswered = !returned || (error() != null && CallWords.isOutage(String.valueOf(error())));
+            boolean unanswered = !returned || (error() != null && !CallWords.isAbort(String.valueOf(error())));
             return unanswered ? Outcome.INFO : Outcome.FAIL;
         }
         if (is(Part.OK, false)) {

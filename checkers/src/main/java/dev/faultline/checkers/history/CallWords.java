@@ -12,6 +12,9 @@ final class CallWords {
     /** These may answer with what there is now, which is not what they were given. */
     private static final Set<String> OTHER_UPDATES = Set.of("increment", "decrement", "acquire", "release", "delete");
 
+    private static final Pattern ABORT = Pattern.compile(
+            "(?is)^(?!.*(ambiguous|unknown|undetermined)).*(abort|roll(ed)?.?back|deadlock|conflict|serializ)");
+
     /** Errors after which the server may have done what it was asked. */
     private static final Pattern NO_ANSWER = Pattern.compile(
             "time(d|d?[ _-])?out|deadline|conn.*(reset|closed|lost|abort)|lost conn|broken ?pipe|hang up|\\beof",
@@ -140,8 +143,13 @@ final class CallWords {
     }
 
     /** Whether an error is plainly a timeout or a failed connection. */
-    static boolean isOutage(String error) {
+    private static boolean isOutage(String error) {
         return NO_ANSWER.matcher(error).find() || NO_CONTACT.matcher(error).find();
+    }
+
+    /** Whether an error plainly says that the system rolled a transaction back. */
+    static boolean isAbort(String error) {
+        return ABORT.matcher(error).find() && !isOutage(error);
     }
 
     /** Whether a status says that the key has a value. */

@@ -79,8 +79,19 @@ final class FieldMapping {
             boolean replaced = mapped.contains(name.part()) && !(field.getValue() instanceof Map);
             renamed.put(replaced ? new Part.Name(name.text(), null, 0, false) : field.getKey(), field.getValue());
         }
-        renamed.replaceAll((key, value) -> spelling.status(Part.of(key), value));
+        renamed.replaceAll((key, value) -> translated(Part.of(key), value));
         return renamed;
+    }
+
+    /** A status may also be inside the reply. */
+    private @Nullable Object translated(@Nullable Part part, @Nullable Object value) {
+        boolean isReply = part == Part.RESULT || part == Part.RESPONSE || part == Part.RETURN;
+        if (!isReply || spelling.statuses().isEmpty() || !(value instanceof Map<?, ?> reply)) {
+            return spelling.status(part, value);
+        }
+        Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>(reply);
+        copy.replaceAll((key, inner) -> Part.of(key) == Part.STATUS ? spelling.status(Part.STATUS, inner) : inner);
+        return copy;
     }
 
     /** The event that a record describes. */

@@ -107,6 +107,12 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
         boolean isStatus =
                 part == Part.STATUS || (part == Part.TYPE && !functions.containsKey(EventCodec.word(recorded)));
         String meant = isStatus ? statuses.get(EventCodec.word(recorded)) : null;
+        if (isStatus
+                && meant == null
+                && recorded instanceof String text
+                && CallFields.STATUS_LINE.matcher(text).matches()) {
+            meant = statuses.get(text.substring(0, 3));
+        }
         return meant == null ? recorded : meant;
     }
 

@@ -23,6 +23,7 @@ class MonitoringOptionsTest {
             --scrape 2379 --prometheus prometheus      | --prometheus: uses its own configuration
             --scrape 2379 --system single-leader       | needs provider docker
             --scrape 2379/m?a=5%                       | write %25
+            --scrape 2379/m?a=1 --scrape 2379/m?a=2    | give it a job of its own
             RULES --objective alert:kill=MemberDwn<5s  | no alerting rule "MemberDwn"
             --plot up                                  | --scrape: is missing
             --objective alert:kill=Down<5s             | needs --alert-rules and --scrape, or --prometheus

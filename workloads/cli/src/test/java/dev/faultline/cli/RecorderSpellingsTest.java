@@ -50,6 +50,8 @@ class RecorderSpellingsTest {
             "status": "ok", "output": {"committed": false}      | G1a
             "committed": false, "error": "deadlock"             | G1a
             "committed": false, "error": "connection reset"     | '  valid  '
+            "committed": false, "error": "result is ambiguous"  | '  valid  '
+            "committed": false, "error": "HTTP 500"             | '  valid  '
             "committed": false, "status": "timeout"             | '  valid  '
             "committed": true, "aborted": false                 | '  valid  '
             """)
@@ -58,6 +60,18 @@ class RecorderSpellingsTest {
                 {"ops": [["w", "x", 1]], "client": 1, %s, "start": 0, "end": 5}
                 {"ops": [["r", "x", 1]], "client": 2, "start": 10, "end": 15}
                 """.formatted(fields))).contains(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"status\": 409", "\"status\": \"409 Conflict\"", "\"output\": {\"status\": 409}"})
+    void aStatusIsTranslatedWhereverItStands(String status) throws IOException {
+        String history = """
+                {"client": 1, "op": "put", "key": "a", "value": 2, %s, "start": 0, "end": 5}
+                {"client": 2, "op": "get", "key": "a", "value": 2, "start": 10, "end": 15}
+                """.formatted(status);
+
+        assertThat(check(history, "--status", "409=fail")).contains("  invalid  ");
+        assertThat(check(history, "--status", "409=info")).contains("  valid  ");
     }
 
     @Test

@@ -152,6 +152,20 @@ class InclusionTest {
     }
 
     @Test
+    void equal_paths_in_an_included_and_the_including_file_name_two_env_files() throws IOException {
+        write("db/a.yaml", "services: {db: {image: a, env_file: vars}}");
+        write("db/vars", "A=1");
+        write("app/vars", "B=2");
+
+        Setting db = read("include: [../db/a.yaml]\nservices: {db: {env_file: vars}}")
+                .need("db");
+
+        assertThat(db.need("env_file").items())
+                .extracting(Setting::path)
+                .containsExactly(folder.resolve("db/vars"), folder.resolve("app/vars"));
+    }
+
+    @Test
     void of_two_included_files_the_earlier_wins_and_its_services_come_first() throws IOException {
         write("db/a.yaml", "services: {first: {image: first}, db: {image: a, ports: [1]}}");
         write("db/b.yaml", "services: {last: {image: last}, db: {image: b, ports: [2]}}");

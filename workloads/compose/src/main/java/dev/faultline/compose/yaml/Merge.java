@@ -150,9 +150,19 @@ final class Merge {
     /** What is the same, or at the same place, stands there once, and the later one counts. */
     private static List<YamlNode> distinct(String path, List<YamlNode> before, List<YamlNode> after) {
         Map<Object, YamlNode> all = new LinkedHashMap<>();
-        Stream.concat(before.stream(), after.stream())
-                .forEach(item -> all.put(MOUNTED.contains(path) ? place(path, item) : Setting.plain(item) + "", item));
+        Stream.concat(before.stream(), after.stream()).forEach(item -> all.put(identity(path, item), item));
         return new ArrayList<>(all.values());
+    }
+
+    private static Object identity(String path, YamlNode item) {
+        if (MOUNTED.contains(path)) {
+            return place(path, item);
+        }
+        String text = String.valueOf(Setting.plain(item));
+        // In an included file, the same relative path names another file.
+        return path.equals("env_file") || path.equals("label_file")
+                ? List.of(item.project().folder(), text)
+                : text;
     }
 
     private static String place(String path, YamlNode item) {

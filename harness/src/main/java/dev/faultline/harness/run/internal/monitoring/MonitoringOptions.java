@@ -16,7 +16,9 @@ import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -128,7 +130,17 @@ public record MonitoringOptions(Monitoring given) {
         if (!monitoring.prometheus().isEmpty()) {
             Endpoint.ofPrometheus(monitoring.prometheus());
         }
-        monitoring.scrape().forEach(Endpoint::ofScrape);
+        Map<List<Object>, Endpoint> byPath = new HashMap<>();
+        for (String text : monitoring.scrape()) {
+            Endpoint endpoint = Endpoint.ofScrape(text);
+            Endpoint other =
+                    byPath.put(List.of(endpoint.job(), endpoint.target(), endpoint.port(), endpoint.path()), endpoint);
+            if (other != null && !other.equals(endpoint)) {
+                throw new IllegalArgumentException("--scrape: " + text
+                        + " differs from another endpoint only in its query, so their series would mix; give it a job of its own, as in JOB="
+                        + text);
+            }
+        }
         Duration interval = interval(monitoring);
         if (interval.toMillis() < 500 || interval.toSeconds() > 60) {
             throw new IllegalArgumentException(

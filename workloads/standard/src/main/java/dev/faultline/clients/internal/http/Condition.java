@@ -109,6 +109,10 @@ record Condition(String status, Set<Test> tests) {
         return !tests.isEmpty();
     }
 
+    boolean testsBody() {
+        return tests.stream().anyMatch(test -> test.place().isInBody());
+    }
+
     /** A test of the reply is more specific than an exact status, which is more specific than a class of statuses. */
     int specificity() {
         return (hasTests() ? 2 : 0) + (status.length() > 1 ? 1 : 0);

@@ -78,7 +78,7 @@ record Outcomes(Map<Condition, Meaning> meanings) {
     Meaning of(Reply reply) {
         Map<Condition, Meaning> best = best(reply);
         Set<Meaning> candidates = new HashSet<>(best.values());
-        if (best.keySet().stream().noneMatch(Condition::hasTests)) {
+        if (best.keySet().stream().noneMatch(Condition::testsBody)) {
             candidates.addAll(undecided(reply).values());
         }
         return !best.isEmpty() && candidates.size() == 1 ? candidates.iterator().next() : Meaning.UNKNOWN;

@@ -122,6 +122,9 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
                 throw new UnusableReply(
                         "the pages 0 and 1 have the same elements; if pages count from 1, set first: 1");
             }
+            if (style == Style.PAGE && first.isEmpty() && all.isEmpty() && added.missingFrom(seen) > 0) {
+                requireEmptySecondPage(results, values, source);
+            }
             if (isLast(reply, page)) {
                 return byPosition && canShift(repetitions, added, seen) ? unrepeated : all;
             }
@@ -134,6 +137,21 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
             }
             previous = page;
         }
+    }
+
+    /** A server that counts pages from 1 may answer page 0 with an empty list, which would look like a total loss. */
+    private static void requireEmptySecondPage(Results results, Map<String, Object> values, Source source)
+            throws UnusableReply, InterruptedException {
+        Map<String, Object> position = new HashMap<>(values);
+        position.put(PAGE, 1L);
+        try {
+            if (results.elements(source.page(position)).isEmpty()) {
+                return;
+            }
+        } catch (MissingPage | UnusableReply pastTheEnd) {
+            return;
+        }
+        throw new UnusableReply("page 0 is empty, but page 1 is not; if pages count from 1, set first: 1");
     }
 
     private void advance(Map<String, Object> position, Reply reply, long elements) throws UnusableReply {

@@ -122,6 +122,40 @@ class RepliesTest extends ScriptedClients {
     }
 
     @Test
+    void an_empty_page_0_is_a_loss_only_if_page_1_has_nothing_either() throws Exception {
+        open("set", set("GET /o?p={page}"));
+        call("add", 2L, ok(""));
+
+        assertThat(call("read", null, ok("[]"), ok("[2]")).error()).endsWith("set first: 1");
+        assertThat(call("read", null, ok("[]"), ok("[]")).value()).isEqualTo(List.of());
+        assertThat(call("read", null, ok("[]"), reply(404, "")).value()).isEqualTo(List.of());
+    }
+
+    @Test
+    void a_header_does_not_decide_while_a_test_of_the_body_is_open() throws Exception {
+        open(
+                "set",
+                Map.of(
+                        "set",
+                        Map.of(
+                                "read",
+                                "GET /o",
+                                "add",
+                                Map.of(
+                                        "request",
+                                        "POST /o {value}",
+                                        "ok",
+                                        "has header ETag",
+                                        "failed",
+                                        "/error=full"))));
+
+        assertThat(call("add", 1L, reply(200, "{}", "ETag: 1")).outcome()).isEqualTo(OK);
+        assertThat(call("add", 2L, "HTTP/1.1 200 OK\r\nETag: 1\r\n\r\n{\"err" + CLOSE)
+                        .outcome())
+                .isEqualTo(INFO);
+    }
+
+    @Test
     void the_first_cursor_can_be_empty_null_absent_or_given() throws Exception {
         Map<String, Object> read = new HashMap<>(
                 Map.of("request", "POST /o {\"n\": 1, \"after\": {cursor}}", "result", "/o", "cursor", "/next"));
