@@ -4,6 +4,7 @@ import dev.faultline.table.Row;
 import dev.faultline.table.Row.Note;
 import dev.faultline.table.Table;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,11 +32,27 @@ public record Shard(int number, List<String> words) {
                 .toList();
     }
 
+    /** The shard that this build runs. */
+    public static Optional<Shard> current() {
+        return Optional.ofNullable(Integer.getInteger("faultline.shard")).map(number -> all().get(number - 1));
+    }
+
+    /** The cases of a class that this build runs: all, unless its shard has the word {@code NameIT:I/N}. */
+    public static <T> Stream<T> partOf(Class<?> suite, List<T> cases) {
+        return current().stream()
+                .flatMap(shard -> shard.words.stream())
+                .filter(word -> word.startsWith(suite.getSimpleName() + ":"))
+                .findFirst()
+                .map(word -> part(word, cases))
+                .orElseGet(cases::stream);
+    }
+
+    static boolean selectsRows(String word) {
+        return word.startsWith("rows:") || word.startsWith("bugs:");
+    }
+
     public List<Row> rows() {
-        return words.stream()
-                .filter(word -> word.contains(":"))
-                .flatMap(Shard::rows)
-                .toList();
+        return words.stream().filter(Shard::selectsRows).flatMap(Shard::rows).toList();
     }
 
     static Stream<Row> rows(String word) {
@@ -45,8 +62,14 @@ public record Shard(int number, List<String> words) {
                         ? row.system().startsWith("workloads/published-bugs/" + parts[1] + "/")
                         : parts[0].equals("rows") && row.system().equals(parts[1]))
                 .toList();
-        return IntStream.range(0, rows.size())
-                .filter(i -> parts.length == 2 || i % Integer.parseInt(parts[3]) + 1 == Integer.parseInt(parts[2]))
-                .mapToObj(rows::get);
+        return part(word, rows);
+    }
+
+    /** Every Nth case if the word ends with {@code :I/N}, and otherwise all. */
+    static <T> Stream<T> part(String word, List<T> cases) {
+        String[] part = word.substring(word.lastIndexOf(':') + 1).split("/", -1);
+        return IntStream.range(0, cases.size())
+                .filter(i -> part.length == 1 || i % Integer.parseInt(part[1]) + 1 == Integer.parseInt(part[0]))
+                .mapToObj(cases::get);
     }
 }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +54,15 @@ class TestSetsTest {
 
     @Test
     void each_class_with_slow_tests_is_in_one_shard() throws IOException {
-        assertThat(words().filter(word -> !word.contains(":")))
+        Map<String, List<String>> byClass = words().filter(word -> !Shard.selectsRows(word))
+                .collect(Collectors.groupingBy(word -> word.replaceFirst(":.*", "")));
+        List<Integer> cases = IntStream.range(0, 100).boxed().toList();
+
+        assertThat(byClass)
+                .allSatisfy((name, words) -> assertThat(words.stream().flatMap(word -> Shard.part(word, cases)))
+                        .as("the cases of %s", name)
+                        .containsExactlyInAnyOrderElementsOf(cases));
+        assertThat(byClass.keySet())
                 .containsExactlyInAnyOrderElementsOf(sources().stream()
                         .filter(Source::isSlow)
                         .map(Source::name)
@@ -66,7 +76,7 @@ class TestSetsTest {
         assertThat(shards.stream().map(Shard::number))
                 .containsExactlyElementsOf(
                         IntStream.rangeClosed(1, shards.size()).boxed().toList());
-        assertThat(words().filter(word -> word.contains(":")))
+        assertThat(words().filter(Shard::selectsRows))
                 .allSatisfy(word -> assertThat(Shard.rows(word)).as(word).isNotEmpty());
     }
 

@@ -1,15 +1,12 @@
 package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.KubernetesSystem;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,22 +29,8 @@ class KubernetesIT {
     @TempDir
     Path results;
 
-    enum Source {
-        MANIFESTS,
-        CHART,
-        /** As a user with the Role that doctor prints. */
-        ATTACHED
-    }
-
-    private String system(Source source) throws IOException, InterruptedException {
-        return switch (source) {
-            case MANIFESTS -> "--system " + RunningEtcd.EXAMPLE;
-            case CHART -> "--system " + TestKubernetes.EXAMPLES.resolve("etcd-chart");
-            case ATTACHED -> {
-                running.start(RunningEtcd.OPT_IN, RunningEtcd.manifests());
-                yield running.options(running.tester(results));
-            }
-        };
+    private String system(EtcdSource source) throws IOException, InterruptedException {
+        return source.options(running, results);
     }
 
     @Test
@@ -55,7 +38,7 @@ class KubernetesIT {
         Harness run = KUBERNETES.run(
                 results,
                 0,
-                "run " + system(Source.MANIFESTS) + " --faults partition --rate 30 --time-limit 13 --seed 1");
+                "run " + system(EtcdSource.MANIFESTS) + " --faults partition --rate 30 --time-limit 13 --seed 1");
 
         assertThat(run.faults().faults()).extracting(fault -> fault.kind()).contains("partition");
     }
@@ -63,7 +46,7 @@ class KubernetesIT {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
-    void serializable_reads_are_found_stale(Source source) throws IOException, InterruptedException {
+    void serializable_reads_are_found_stale(EtcdSource source) throws IOException, InterruptedException {
         Harness run = KUBERNETES.run(
                 results,
                 1,
@@ -73,49 +56,21 @@ class KubernetesIT {
         assertThat(run.output()).contains("not linearizable");
     }
 
-    @Tag("slow")
-    @ParameterizedTest
-    @EnumSource
-    void every_shape_is_proved_and_the_reads_are_linearizable(Source source) throws Exception {
-        boolean attached = source == Source.ATTACHED;
-        String kinds =
-                "partition,slow,loss,connection,kill,pause,restart,clock,pressure,pod-delete,pod-evict,rollout-restart"
-                        + ",compact,defragment,move-leader,snapshot"
-                        + (attached ? "" : ",disk,pod-scale,rollout-upgrade");
-        // A run that attaches has pressure only if it is named. The tools image has etcd too.
-        String options = attached ? " --faults " + kinds : " --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE;
-
-        // With less load, etcd may never reach the limit of pressure:cpu.
-        proveEveryShape(kinds, system(source) + options + " --rate 60");
-    }
-
     @Test
     @Tag("slow")
-    void the_kinds_that_must_be_named_are_proved_too() throws Exception {
-        String kinds = "partition+kill,node-drain";
+    void the_faults_command_takes_every_kind_that_needs_no_opt_in() throws Exception {
+        Harness run = KUBERNETES.start(
+                results,
+                "faults " + system(EtcdSource.MANIFESTS) + " --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE);
+        await().atMost(Duration.ofMinutes(1)).until(() -> run.output().contains("\n") || !run.isAlive());
+        run.interrupt();
+        run.exitCode();
 
-        proveEveryShape(kinds, system(Source.MANIFESTS) + " --faults " + kinds + " --rate 20");
-    }
-
-    private void proveEveryShape(String kinds, String options) throws Exception {
-        SystemUnderTest etcd = KubernetesSystem.of(RunningEtcd.EXAMPLE.toString())
-                .kubeconfig(KUBERNETES.cluster().kubeconfig())
-                .context(KUBERNETES.cluster().context())
-                .build();
-        List<String> onceForEachShape = Stream.of(kinds.split(",", -1))
-                .flatMap(kind -> Faults.named(kind, etcd).shapes().stream()
-                        .flatMap(List::stream)
-                        .filter(shape ->
-                                !List.of("slow-start", "flip", "truncate").contains(shape))
-                        .map(shape -> kind))
-                .toList();
-
-        Harness run = KUBERNETES.run(results, 0, "faults " + options + " --seed 1");
-
-        assertThat(run.verdict().verdict()).isEqualTo("valid");
-        assertThat(run.faults().faults())
-                .extracting(fault -> fault.kind())
-                .containsExactlyInAnyOrderElementsOf(onceForEachShape);
+        String headline = run.output().lines().findFirst().orElseThrow();
+        assertThat(headline.replaceFirst(".* op/s \\S+ ", "").split(" ", -1))
+                .containsExactlyInAnyOrder((KubernetesShapesIT.NETWORK + "," + KubernetesShapesIT.OTHERS + ","
+                                + KubernetesShapesIT.ONLY_IF_DEPLOYED)
+                        .split(",", -1));
     }
 
     @Test
@@ -124,7 +79,7 @@ class KubernetesIT {
         Harness hunt = KUBERNETES.run(
                 results,
                 1,
-                "hunt " + system(Source.MANIFESTS) + " --workload register --option reads=serializable"
+                "hunt " + system(EtcdSource.MANIFESTS) + " --workload register --option reads=serializable"
                         + " --faults partition --budget 5m --shrink-time 0 --seed 1");
 
         assertThat(hunt.output()).contains("not linearizable", "again, attempt 1");

@@ -39,9 +39,7 @@ class TableIT {
     }
 
     static Stream<Named<Row>> slowRows() {
-        Integer shard = Integer.getInteger("faultline.shard");
-        return selected(
-                (shard == null ? Shard.slowRows() : Shard.all().get(shard - 1).rows()).stream());
+        return selected(Shard.current().map(Shard::rows).orElseGet(Shard::slowRows).stream());
     }
 
     private static Stream<Named<Row>> selected(Stream<Row> rows) {
