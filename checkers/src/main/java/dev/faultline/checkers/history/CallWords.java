@@ -143,7 +143,7 @@ final class CallWords {
     }
 
     /** Whether an error is plainly a timeout or a failed connection. */
-    private static boolean isOutage(String error) {
+    static boolean isOutage(String error) {
         return NO_ANSWER.matcher(error).find() || NO_CONTACT.matcher(error).find();
     }
 
