@@ -54,6 +54,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
         }
     }
 
+    /** From best to worst. */
     enum Service {
         UNBROKEN,
         RESUMED,
@@ -100,7 +101,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
         return reply;
     }
 
-    /** Pauses the nodes until the request succeeds steadily, but no longer than the hold. */
+    /** Pauses the nodes until the request succeeds steadily, or has failed for the whole hold. */
     Effect pause(List<Node> nodes, Duration hold, Get get) {
         Effect effect = during(new Pause(names(nodes)), () -> watch(get, nodes, hold));
         awaitService(get);
@@ -151,37 +152,53 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
         }
     }
 
+    /** A cache may answer at first. So a pause lasts a while even if nothing fails, and the hold counts from the first failure. */
     private Effect watch(Get get, List<Node> away, Duration hold) {
         long began = field.clock().nanos();
+        long least = away.isEmpty() ? 0 : BRIEF.toNanos();
+        long held = field.timeout(hold).toNanos();
         Replies replies = new Replies();
-        boolean steady = await(hold, () -> {
+        await(hold.plus(BRIEF).multipliedBy(2), () -> {
+            long sent = field.clock().nanos() - began;
             boolean ok = send(get, away) == Get.Reply.OK;
-            return replies.add(ok, field.clock().nanos() - began) >= STEADY;
+            long now = field.clock().nanos() - began;
+            replies.add(ok, sent, now);
+            return replies.hasFailed()
+                    ? replies.isSteady() || now - replies.firstFailure >= held
+                    : replies.isSteady() && now >= least;
         });
         long length = field.clock().nanos() - began;
-        if (steady) {
-            return new Effect(
-                    replies.lastFailure == 0 ? Service.UNBROKEN : Service.RESUMED, seconds(replies.lastFailure));
+        if (!replies.hasFailed() || replies.isSteady()) {
+            return new Effect(replies.hasFailed() ? Service.RESUMED : Service.UNBROKEN, seconds(replies.lastFailure));
         }
-        return new Effect(replies.lastSuccess > length / 2 ? Service.PARTIAL : Service.STOPPED, seconds(length));
+        boolean partial = replies.lastSuccess > (replies.firstFailure + length) / 2;
+        return new Effect(partial ? Service.PARTIAL : Service.STOPPED, seconds(length));
     }
 
     /** The times are in nanoseconds from the first request. */
     private static final class Replies {
         private long lastSuccess;
+        private long firstFailure = -1;
         private long lastFailure;
         private int inRow;
 
-        /** Returns the number of successes since the last failure. */
-        int add(boolean ok, long time) {
+        void add(boolean ok, long sent, long answered) {
             if (ok) {
-                lastSuccess = time;
+                lastSuccess = answered;
                 inRow++;
             } else {
-                lastFailure = time;
+                firstFailure = hasFailed() ? firstFailure : sent;
+                lastFailure = answered;
                 inRow = 0;
             }
-            return inRow;
+        }
+
+        boolean hasFailed() {
+            return firstFailure >= 0;
+        }
+
+        boolean isSteady() {
+            return inRow >= STEADY;
         }
     }
 

@@ -75,6 +75,10 @@ final class ObservedDraft {
                     + (unneeded.size() == 1 ? "that group." : "those groups."));
         }
         List<NamedGroup> stores = seen.stores();
+        if (stores.size() > 1) {
+            lines.comment(
+                    "The stores were killed only together, so this request may not show the crash of one of them.");
+        }
         lines.observed(
                 "client",
                 seen.request.get().setting(),

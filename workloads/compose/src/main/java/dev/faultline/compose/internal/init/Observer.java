@@ -278,7 +278,8 @@ public final class Observer {
     private void pause(Experiments stack, NamedGroup group, Get get, Consumer<String> progress) {
         List<Node> nodes = stack.nodes(group);
         if (!group.equals(get.entry())) {
-            Effect effect = stack.pause(nodes, group.isSplit() ? FAILOVER : Experiments.BRIEF, get);
+            Effect effect =
+                    stack.pause(nodes, group.isSplit() || mayHaveBackup(group) ? FAILOVER : Experiments.BRIEF, get);
             seen.withoutGroup.put(group, effect);
             progress.accept("paused " + group.name() + ": " + effect);
         }
@@ -291,12 +292,25 @@ public final class Observer {
         for (Node node : cluster ? nodes : nodes.subList(0, 1)) {
             String member = node.member() == null ? node.name() : node.member().name();
             Effect effect = stack.pause(List.of(node), cluster ? STORE_FAILOVER : FAILOVER, get);
-            seen.withoutMember.put(group, Map.entry(member, effect));
+            seen.withoutMember.merge(group, Map.entry(member, effect), Observer::worse);
             progress.accept("paused only the member " + member + ": " + effect);
-            if (effect.service() != Experiments.Service.UNBROKEN) {
+            if (effect.isOutage()) {
                 return;
             }
         }
+    }
+
+    private static Map.Entry<String, Effect> worse(Map.Entry<String, Effect> one, Map.Entry<String, Effect> other) {
+        return other.getValue().service().compareTo(one.getValue().service()) >= 0 ? other : one;
+    }
+
+    /** Whether a balancer that calls the group also connects to another application, to which it might fail over. */
+    private boolean mayHaveBackup(NamedGroup group) {
+        return seen.groups().stream()
+                .filter(caller -> caller.tier().isBalancer() && seen.traffic.connects(caller, group))
+                .anyMatch(caller -> seen.groups().stream()
+                        .anyMatch(other ->
+                                !other.equals(group) && !other.equals(caller) && seen.traffic.connects(caller, other)));
     }
 
     private static IllegalStateException needless(List<Get> answering, List<NamedGroup> stores) {
