@@ -31,6 +31,21 @@ public record AvailabilityFigures(
     }
 
     /**
+     * Figures without summaries.
+     *
+     * @deprecated use the constructor that takes all components
+     */
+    @Deprecated
+    public AvailabilityFigures(
+            double slowAfterSeconds,
+            Uptime run,
+            Map<String, Map<String, Double>> latencyMillis,
+            Map<String, Uptime> levels,
+            long outageBeforeFaults) {
+        this(slowAfterSeconds, run, latencyMillis, levels, outageBeforeFaults, null);
+    }
+
+    /**
      * How long clients waited for some operations of the load, in {@code metrics.json}.
      *
      * @param count the number of operations, whether answered or not
