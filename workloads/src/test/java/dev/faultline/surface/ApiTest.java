@@ -19,6 +19,7 @@ class ApiTest {
     private static final Set<String> BESIDE_RELEASED_CLASSES = Set.of(
             "checkers.history.EventLines",
             "compose.ForeignServices",
+            "compose.ObservedSection",
             "compose.yaml.Scalars",
             "harness.cluster.docker.GuestCheck",
             "harness.measure.Conditions",
