@@ -101,7 +101,7 @@ class UnreadWritesTest {
     private static History history(Random random, Function<Random, Call> calls) {
         List<Event> events = new ArrayList<>();
         List<Event> open = new ArrayList<>();
-        for (long process = 3 + random.nextInt(5); process > 0; process--) {
+        for (long process = 3L + random.nextInt(5); process > 0; process--) {
             Call call = calls.apply(random);
             events.add(Event.invoke(process, call.function, call.argument));
             int fate = random.nextInt(10);
