@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Refusals {
     private static final Set<String> FUNCTIONS = Set.of("read", "write", "cas");
 
-    /** Chance does not explain this many refusals of a current version without one success between them. */
+    /** Chance does not explain this many refusals of a current version, either in a row or without a competing write. */
     private static final int CONFLICTS_MAX = 5;
 
     /** The successful operations that saw or wrote a value: the one that ended first, and the one that began last. */
@@ -51,6 +51,7 @@ final class Refusals {
     private final Map<@Nullable Object, Held> held = new HashMap<>();
     private final Map<@Nullable Object, Integer> timesWritten = new HashMap<>();
     private final List<Operation> refused = new ArrayList<>();
+    private final List<Operation> refusedVersions = new ArrayList<>();
 
     /** By the rank of a write's invocation: the two writes that end last among those invoked so far, the last first. */
     private final NavigableMap<Integer, List<Operation>> endingLast = new TreeMap<>(Map.of(-1, List.of()));
@@ -82,6 +83,14 @@ final class Refusals {
         int conflicts = finalConflicts(history);
         if (conflicts >= CONFLICTS_MAX) {
             String cause = "the last " + conflicts + " compare-and-sets that sent the current version were all refused";
+            return new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), found.details());
+        }
+        long unexplained = keys.stream()
+                .flatMap(key -> key.refusedVersions.stream().filter(key::overlapsNoWrite))
+                .count();
+        if (unexplained >= CONFLICTS_MAX) {
+            String cause = unexplained
+                    + " compare-and-sets sent the current version and were refused, although no other write was under way";
             return new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), found.details());
         }
         Map<String, Object> details = new LinkedHashMap<>(found.details());
@@ -123,6 +132,8 @@ final class Refusals {
             if (isCas && Register.MISMATCH.equals(call.error())) {
                 refused.add(call);
                 sawRace |= writesEnd > call.invokedRank();
+            } else if (isCas && Register.CURRENT_VERSION_REFUSED.equals(call.error())) {
+                refusedVersions.add(call);
             }
             return;
         }
@@ -152,6 +163,11 @@ final class Refusals {
                                 .reversed())
                         .limit(2)
                         .toList());
+    }
+
+    private boolean overlapsNoWrite(Operation cas) {
+        return endingLast.headMap(cas.completedRank(), true).lastEntry().getValue().stream()
+                .allMatch(write -> write.isOk() && write.completedRank() < cas.invokedRank());
     }
 
     private Optional<Witness> violation(Operation cas) {

@@ -80,6 +80,27 @@ class RefusalsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, false, valid", "5, false, unknown", "5, true, valid"})
+    void refusals_of_a_current_version_need_a_competing_write(int refusals, boolean competes, String expected) {
+        List<Event> events = new ArrayList<>();
+        for (long value = 0; value < 10L * refusals; value += 10) {
+            List<Object> first = List.of("a", value + 1);
+            List<Object> refused = List.of("a", List.of(value + 1, value + 2));
+            List<Object> accepted = List.of("a", List.of(value + 1, value + 3));
+            events.addAll(List.of(
+                    Event.invoke(0, "write", first), Event.ok(0, "write", first), Event.invoke(0, "cas", refused)));
+            Event refusal = Event.fail(0, "cas", refused).withError(Register.CURRENT_VERSION_REFUSED);
+            Event other = Event.invoke(1, "cas", accepted);
+            events.addAll(competes ? List.of(other, refusal) : List.of(refusal, other));
+            events.add(Event.ok(1, "cas", accepted));
+            events.add(Event.invoke(0, "read", Arrays.asList("a", null)));
+            events.add(Event.ok(0, "read", List.of("a", value + 3)));
+        }
+
+        assertThat(CHECKER.find(History.of(events)).verdict().word()).isEqualTo(expected);
+    }
+
     private static History writtenThenRefused(long expected, Event... between) {
         List<Event> events = new ArrayList<>(
                 List.of(Event.invoke(0, "write", List.of("a", 1L)), Event.ok(0, "write", List.of("a", 1L))));
