@@ -56,6 +56,9 @@ final class Refusals {
     /** By the rank of a write's invocation: the two writes that end last among those invoked so far, the last first. */
     private final NavigableMap<Integer, List<Operation>> endingLast = new TreeMap<>(Map.of(-1, List.of()));
 
+    /** By the rank of a successful write's invocation: the rank by which all of them so far had ended. */
+    private final NavigableMap<Integer, Integer> writesEnds = new TreeMap<>(Map.of(-1, -1));
+
     /** The ranks by which the successful writes so far had ended: all of them, and the compare-and-sets. */
     private int writesEnd = -1;
 
@@ -90,7 +93,7 @@ final class Refusals {
                 .count();
         if (unexplained >= CONFLICTS_MAX) {
             String cause = unexplained
-                    + " compare-and-sets sent the current version and were refused, although no other write was under way";
+                    + " compare-and-sets sent the current version and were refused, although no other write succeeded meanwhile";
             return new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), found.details());
         }
         Map<String, Object> details = new LinkedHashMap<>(found.details());
@@ -154,6 +157,7 @@ final class Refusals {
         if (write.isOk()) {
             sawRace |= (isCas(write) ? writesEnd : casEnd) > write.invokedRank();
             writesEnd = Math.max(writesEnd, write.completedRank());
+            writesEnds.put(write.invokedRank(), writesEnd);
             casEnd = isCas(write) ? Math.max(casEnd, write.completedRank()) : casEnd;
         }
         endingLast.put(
@@ -165,9 +169,9 @@ final class Refusals {
                         .toList());
     }
 
+    /** A write of unknown outcome does not count, since it never ends and would explain every later refusal. */
     private boolean overlapsNoWrite(Operation cas) {
-        return endingLast.headMap(cas.completedRank(), true).lastEntry().getValue().stream()
-                .allMatch(write -> write.isOk() && write.completedRank() < cas.invokedRank());
+        return writesEnds.headMap(cas.completedRank(), true).lastEntry().getValue() < cas.invokedRank();
     }
 
     private Optional<Witness> violation(Operation cas) {

@@ -83,7 +83,7 @@ class RefusalsTest {
     @ParameterizedTest
     @CsvSource({"4, false, valid", "5, false, unknown", "5, true, valid"})
     void refusals_of_a_current_version_need_a_competing_write(int refusals, boolean competes, String expected) {
-        List<Event> events = new ArrayList<>();
+        List<Event> events = new ArrayList<>(List.of(Event.invoke(2, "write", List.of("a", 999L))));
         for (long value = 0; value < 10L * refusals; value += 10) {
             List<Object> first = List.of("a", value + 1);
             List<Object> refused = List.of("a", List.of(value + 1, value + 2));
