@@ -24,6 +24,14 @@
       <groupId>dev.faultline</groupId>
       <artifactId>workloads</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- To compile against. The driver is a process of its own, with the Spark that is installed. -->
     <dependency>
       <groupId>org.apache.spark</groupId>
