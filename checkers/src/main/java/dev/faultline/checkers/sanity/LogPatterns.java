@@ -35,6 +35,7 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                             Pattern.CASE_INSENSITIVE),
                     Pattern.compile(
                             "(?:^|\\s)(?:level|severity|lvl)=\"?(?:d?panic|fatal|emerg)\\b", Pattern.CASE_INSENSITIVE),
+                    Pattern.compile("\"error_severity\":\"PANIC\""),
                     // A level in its own column: "12:00:01 FATAL message", "[FATAL] message", PostgreSQL's "PANIC:".
                     Pattern.compile("(?:^|[\\s\\[|<])(?:FATAL|PANIC)(?:[\\]|>]|:?\\s)"),
                     // etcd before 3.5 (capnslog): C, critical, is what it says before it panics or exits.
@@ -63,8 +64,8 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
             List.of(
                     // FATAL is what PostgreSQL calls the end of one session; these end with the server's start, stop or
                     // death, or
-                    // with their client.
-                    Pattern.compile("FATAL: {2}(?:the database system is |terminating |connection to client lost)"),
+                    // with their client. Drivers quote them with one space.
+                    Pattern.compile("FATAL: {1,2}(?:the database system is |terminating |connection to client lost)"),
                     // And the end of a replication stream, which a standby opens anew, or of a login that was cut.
                     Pattern.compile(
                             "FATAL: {2}(?:(?:streaming replication receiver \\S+ )?could not connect to the primary"
@@ -78,6 +79,9 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
 
     /** A longer line is data, not a message; its beginning says enough. */
     private static final int LINE_LENGTH_MAX = 2000;
+
+    /** A structured line may carry a whole stack trace. */
+    private static final int QUOTED_MAX = 400;
 
     public LogPatterns {
         alarms = List.copyOf(alarms);
@@ -130,7 +134,9 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
         public String summary() {
             Line first = lines.get(0);
             String more = total > 1 ? " (and " + (total - 1) + " more lines)" : "";
-            return first.node + " logged: " + first.text.strip() + more;
+            String text = first.text.strip();
+            return first.node + " logged: "
+                    + (text.length() > QUOTED_MAX ? text.substring(0, QUOTED_MAX) + "..." : text) + more;
         }
 
         @Override

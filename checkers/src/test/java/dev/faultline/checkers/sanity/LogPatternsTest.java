@@ -33,6 +33,7 @@ class LogPatternsTest {
                 "found data inconsistency with peers",
                 "ERROR Found a corrupted index file due to requirement failed",
                 "walpb: crc mismatch",
+                "{\"level\":\"info\",\"record\":{\"error_severity\":\"PANIC\"}}",
                 "The log is corrupted, truncating",
             })
     void aDyingProcessOrDamagedDataAlarms(String line) {
@@ -53,6 +54,7 @@ class LogPatternsTest {
                 "verified: no checksum mismatch in 300 blocks",
                 "INFO the word PANICKY is no level",
                 "user said: don't panic",
+                "{\"level\":\"info\",\"err\":\"server error: FATAL: the database system is shutting down (SQLSTATE 57P03)\"}",
                 "2026-11-22 10:00:00 UTC [12] FATAL:  the database system is starting up",
                 "WARN  DataNode - The meta file length 0 is less than the expected header length 7, indicating the meta file is corrupt",
                 "2026-11-22 10:00:00 UTC [12] FATAL:  terminating connection due to unexpected postmaster exit",
