@@ -32,7 +32,8 @@ final class PemFiles {
     private static final int BYTES_MAX = 1 << 20;
 
     private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*+)-----END");
-    private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([^-]*+)-----END");
+    private static final Pattern KEY =
+            Pattern.compile("-----BEGIN (?:(RSA |EC )|ED25519 )?PRIVATE KEY-----([^-]*+)-----END");
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {0x02, 1, 0};
@@ -87,8 +88,11 @@ final class PemFiles {
                     default -> key.getAlgorithm();
                 });
         signature.initSign(key);
+        signature.update(VERSION_0); // The JDK verifies no Ed25519 signature of an empty message.
+
         byte[] signed = signature.sign();
         signature.initVerify(open);
+        signature.update(VERSION_0);
         return signature.verify(signed);
     }
 
