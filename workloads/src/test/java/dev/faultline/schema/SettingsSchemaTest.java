@@ -32,7 +32,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 class SettingsSchemaTest {
     private static final String SERVICES = "services: {db: {image: db, expose: [80]}}\n";
     private static final String CLIENT = "client: 'redis://{host}:{port}'";
-    private static final Set<String> ONLY_KUBERNETES = Set.of("service", "reset");
+    private static final Set<String> ONLY_KUBERNETES = Set.of("service", "reset", "pods");
 
     /** Settings that have every mapping with fixed keys. Each {@code @} marks one, and the test puts an unknown key there. */
     private static final List<String> MAPPINGS = List.of(
@@ -87,6 +87,11 @@ class SettingsSchemaTest {
         ofSecrets.addAll(keysOfParser(compose(CLIENT + ", password: {file: a, unknown: 1}")));
         assertThat(ofSecrets).isEqualTo(keys(secret));
         compared.add(secret);
+        JsonNode pods = Schema.SETTINGS.at("/properties/pods/additionalProperties");
+        Path selecting = Files.writeString(directory.resolve("faultline.yaml"), "pods: {db: {unknown: 1}}");
+        assertThat(keysIn(catchIllegalArgumentException(() -> onKubernetes(selecting))))
+                .isEqualTo(keys(pods));
+        compared.add(pods);
         assertThat(compared)
                 .as("MAPPINGS has every mapping")
                 .containsAll(closed(Schema.ROOT).toList());
@@ -105,8 +110,7 @@ class SettingsSchemaTest {
         String settings = "{" + CLIENT + ", port: 80, " + setting + "}";
         String compose = SERVICES + "x-faultline: " + settings;
         Path file = Files.writeString(directory.resolve("faultline.yaml"), settings);
-        Runnable onKubernetes =
-                () -> Description.ofFiles(Path.of("src/it/kubernetes/etcd"), List.of(), Optional.of(file), Map.of());
+        Runnable onKubernetes = () -> onKubernetes(file);
 
         assertThat(Schema.accepts(yaml(settings))).isEqualTo(ofKubernetes);
         assertThat(Schema.accepts(yaml(compose))).isEqualTo(!ofKubernetes);
@@ -157,7 +161,15 @@ class SettingsSchemaTest {
     /** The parsers list the keys that they know when they reject another. */
     private Set<String> keysOfParser(String compose) {
         IllegalArgumentException rejection = catchIllegalArgumentException(() -> parse(compose));
-        assertThat(rejection).as(compose).hasMessageContaining("no setting \"unknown\"");
+        return keysIn(rejection);
+    }
+
+    private static void onKubernetes(Path settings) {
+        Description.ofFiles(Path.of("src/it/kubernetes/etcd"), List.of(), List.of(), Optional.of(settings), Map.of());
+    }
+
+    private static Set<String> keysIn(IllegalArgumentException rejection) {
+        assertThat(rejection).hasMessageContaining("no setting \"unknown\"");
         String list = String.valueOf(rejection.getMessage()).replaceFirst(".*\\((.*)\\)", "$1");
         return new TreeSet<>(List.of(list.split(", ", -1)));
     }

@@ -128,6 +128,17 @@ final class Harness {
                 .waitFor();
     }
 
+    /** All that the run has stored, as one text. */
+    String storedText() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> all = Files.walk(folder().path().toRealPath())) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                text.append(new String(Files.readAllBytes(file), UTF_8));
+            }
+        }
+        return text.toString();
+    }
+
     String output() throws IOException {
         return Files.readString(output, UTF_8);
     }

@@ -5,6 +5,7 @@ import dev.faultline.harness.objective.figure.Latencies;
 import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.RecoveryTimes;
 import dev.faultline.harness.objective.figure.RunFigures;
+import dev.faultline.harness.objective.figure.ScalingTimes;
 import dev.faultline.harness.objective.figure.ServiceLevels;
 import dev.faultline.harness.objective.figure.Unit;
 import dev.faultline.harness.objective.internal.Metric;
@@ -97,7 +98,14 @@ public enum Figure implements Metric {
             "time-blocked", Unit.DURATION, "longest time that a transaction waited for locks", Latencies::timeBlocked),
     BACKUP_RPO("backup-rpo", Unit.DURATION, "time span of the writes that the backup lacks", DataLoss::backupRpo),
     BACKUP_LAG("backup-lag", Unit.DURATION, "how far the backup's source was behind", DataLoss::backupLag),
-    RESTORE_TIME("restore-time", Unit.DURATION, "time until clients read the restored backup", DataLoss::restoreTime);
+    RESTORE_TIME("restore-time", Unit.DURATION, "time until clients read the restored backup", DataLoss::restoreTime),
+    SCALE_OUT(
+            "scale-out", Unit.DURATION, "per rise of the load: time until the added pods are ready", ScalingTimes::out),
+    SCALE_IN(
+            "scale-in",
+            Unit.DURATION,
+            "per fall of the load: time until the spare pods stop serving",
+            ScalingTimes::in);
 
     private final String word;
     private final Unit unit;

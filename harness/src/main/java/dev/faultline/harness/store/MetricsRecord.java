@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param routingWarning says that pinned clients limit the availability; null if they do not
  * @param backup null unless the run took a backup
  * @param shards null unless the system is sharded
+ * @param scaling for each change of the load that an autoscaler had to follow
  */
 public record MetricsRecord(
         Map<String, Map<String, Double>> okLatencyMillis,
@@ -52,7 +53,8 @@ public record MetricsRecord(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BalancingFigures> balancing,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String routingWarning,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BackupFigures backup,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ShardFigures shards) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ShardFigures shards,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScalingFigures> scaling) {
     public static final String ALL = "all";
     public static final String READS = "reads";
     public static final String MUTATIONS = "mutations";
@@ -70,6 +72,49 @@ public record MetricsRecord(
         levels = levels == null ? List.of() : List.copyOf(levels);
         servedLocally = servedLocally == null ? List.of() : List.copyOf(servedLocally);
         balancing = balancing == null ? List.of() : List.copyOf(balancing);
+        scaling = scaling == null ? List.of() : List.copyOf(scaling);
+    }
+
+    /** Without autoscalers. */
+    public MetricsRecord(
+            Map<String, Map<String, Double>> okLatencyMillis,
+            Map<String, Map<String, Double>> latencyMillis,
+            FaultFigures.Replies replies,
+            List<FaultFigures> recovery,
+            @Nullable Double recoverySeconds,
+            List<Outcome> objectives,
+            @Nullable ElectionFigures elections,
+            List<String> reads,
+            List<PartitionFigures> partitions,
+            List<LevelFigures> levels,
+            @Nullable LoadFigures load,
+            @Nullable AvailabilityFigures availability,
+            @Nullable RateFigures rate,
+            List<String> servedLocally,
+            List<BalancingFigures> balancing,
+            @Nullable String routingWarning,
+            @Nullable BackupFigures backup,
+            @Nullable ShardFigures shards) {
+        this(
+                okLatencyMillis,
+                latencyMillis,
+                replies,
+                recovery,
+                recoverySeconds,
+                objectives,
+                elections,
+                reads,
+                partitions,
+                levels,
+                load,
+                availability,
+                rate,
+                servedLocally,
+                balancing,
+                routingWarning,
+                backup,
+                shards,
+                List.of());
     }
 
     /** Without load balancing and routing. */
@@ -224,29 +269,35 @@ public record MetricsRecord(
                 balancing,
                 routingWarning,
                 backup,
-                shards);
+                shards,
+                scaling);
     }
-
     /** With what is known about how requests were distributed over the nodes. */
     public MetricsRecord withDistribution(List<BalancingFigures> balanced, @Nullable String warning) {
-        return copy(balanced, warning, backup, shards);
+        return copy(balanced, warning, backup, shards, scaling);
     }
 
     /** With the figures of the backup drill. */
     public MetricsRecord withBackup(@Nullable BackupFigures figures) {
-        return copy(balancing, routingWarning, figures, shards);
+        return copy(balancing, routingWarning, figures, shards, scaling);
     }
 
     /** With the figures of a sharded system. */
     public MetricsRecord withShards(@Nullable ShardFigures figures) {
-        return copy(balancing, routingWarning, backup, figures);
+        return copy(balancing, routingWarning, backup, figures, scaling);
+    }
+
+    /** With the figures of autoscalers. */
+    public MetricsRecord withScaling(List<ScalingFigures> figures) {
+        return copy(balancing, routingWarning, backup, shards, figures);
     }
 
     private MetricsRecord copy(
             List<BalancingFigures> balanced,
             @Nullable String warning,
             @Nullable BackupFigures restored,
-            @Nullable ShardFigures sharded) {
+            @Nullable ShardFigures sharded,
+            List<ScalingFigures> scaled) {
         return new MetricsRecord(
                 okLatencyMillis,
                 latencyMillis,
@@ -265,7 +316,8 @@ public record MetricsRecord(
                 balanced,
                 warning,
                 restored,
-                sharded);
+                sharded,
+                scaled);
     }
 
     /** What the sides of a partition were asked; null when that is not known. */

@@ -141,6 +141,11 @@ public final class Action {
         return maintenance;
     }
 
+    /** Sets the step that starts it. */
+    public Action command(Step step) {
+        return new Action(name, maintenance, step, settings);
+    }
+
     /** The step that starts it. */
     public Step command() {
         return command;

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The settings that {@code init} writes for manifests, with the rules of all built-in products. */
 class InitKubernetesTest {
@@ -68,7 +70,8 @@ class InitKubernetesTest {
     }
 
     private Description read() {
-        return Description.ofFiles(folder, List.of(), Optional.empty(), Map.of("POSTGRES_PASSWORD", "opensesame"));
+        return Description.ofFiles(
+                folder, List.of(), List.of(), Optional.empty(), Map.of("POSTGRES_PASSWORD", "opensesame"));
     }
 
     @Test
@@ -126,6 +129,89 @@ class InitKubernetesTest {
                 .replaceFirst("image: .*", "image: redis, args: [--requirepass, opensesame]}");
 
         assertThat(draft(redis)).contains("redis://:${REDIS_PASSWORD}@").doesNotContain("opensesame");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: login, key: word}}}]                       | word
+        envFrom: [{secretRef: {name: login}}]                                                                       | POSTGRES_PASSWORD
+        env: [{name: POSTGRES_PASSWORD_FILE, value: /login/word}], volumeMounts: [{name: login, mountPath: /login}] | word
+        """)
+    void a_password_in_a_secret_is_read_from_there(String fields, String key) throws IOException {
+        String manifests = DATABASE.replaceFirst(
+                        "env: .*", fields + "}\n      volumes: [{name: login, secret: {secretName: login}}]")
+                + "---\n{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {" + key + ": opensesame}}";
+
+        assertThat(draft(manifests))
+                .contains("\npassword: {secret: login, key: " + key + "}")
+                .doesNotContain("opensesame", "password=");
+        assertThat(read().loginFromSecrets()).isTrue();
+    }
+
+    @Test
+    void a_variable_of_a_pod_is_not_taken_for_one_of_the_user() throws IOException {
+        assertThat(draft(DATABASE.replace(
+                        "env: [", "env: [{name: POSTGRES_DB, valueFrom: {secretKeyRef: {name: login, key: db}}}, ")))
+                .contains(
+                        "To do: set the variable POSTGRES_DB in your environment, to the value of {secret: login, key: db}");
+    }
+
+    @Test
+    void the_command_and_the_ports_overrule_the_name_of_an_image() throws IOException {
+        assertThat(
+                        draft(
+                                redis(3, "helper")
+                                        .replaceFirst(
+                                                "containers: .*",
+                                                "containers: [{name: zoo, image: acme/kafka, command: [bin/zookeeper-server-start.sh], ports: [{containerPort: 2181}]}]")))
+                .contains("client: zookeeper://");
+    }
+
+    @Test
+    void manifests_that_kubectl_would_read_differently_are_refused() throws IOException {
+        assertThatThrownBy(() -> draft(DATABASE.replace("apps/v1", "apps/v1beta1")))
+                .hasMessageContainingAll("StatefulSet pg", "use apps/v1");
+        assertThatThrownBy(() -> draft(DATABASE.replace("opensesame", "1.10")))
+                .hasMessageContainingAll("StatefulSet pg", "value");
+        Files.createFile(folder.resolve("Kustomization"));
+        assertThatThrownBy(() -> draft(DATABASE)).hasMessageContaining("kubectl kustomize");
+    }
+
+    @Test
+    void a_volume_claim_means_state() throws IOException {
+        String ledger = redis(3, "helper")
+                .replace("image: redis}, ", "image: ledger, volumeMounts: [{name: claim, mountPath: /srv/x}]}, ");
+
+        assertThat(draft(ledger.replace("redis", "ledger").replace("cache", "ledger")))
+                .contains("\nquorum: majority", "\ndata: /srv/x");
+    }
+
+    @Test
+    void a_job_may_set_the_servers_up() throws IOException {
+        String servers = redis(3, "helper")
+                .replace("image: redis}, ", "image: cockroachdb/cockroach, args: [start, --join=cache-0]}, ")
+                .replace("name: redis", "name: db");
+        String job = """
+            ---
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: first}
+            spec: {template: {spec: {containers: [{name: a, image: cockroachdb/cockroach, command: [cockroach, init, --insecure]}]}}}
+            """;
+        assertThat(draft(servers)).contains("add the setting once");
+        Files.delete(folder.resolve("faultline.yaml"));
+
+        assertThat(draft(servers + job)).doesNotContain("add the setting once");
+    }
+
+    @Test
+    void a_custom_resource_gets_settings_to_fill_in() throws IOException {
+        assertThat(draft("{apiVersion: acme.test/v1, kind: Cluster, metadata: {name: main}}"))
+                .contains("pods of Cluster main", "selector:");
+        Path settings = folder.resolve("faultline.yaml");
+        Files.writeString(
+                settings, Files.readString(settings).replaceFirst("client: .*", "client: etcd://{host}:{port}"));
+        assertThat(read().settings().members()).hasSize(3);
     }
 
     @Test

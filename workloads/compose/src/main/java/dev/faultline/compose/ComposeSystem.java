@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.StatedGuarantees;
+import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
@@ -98,6 +99,12 @@ public final class ComposeSystem {
             BiFunction<String, Ports, Ports> awaited) {
         FileSecrets secrets = FileSecrets.of(file, sources);
         FaultlineSection settings = FaultlineSection.of(file, secrets);
+        settings.groups()
+                .forEach(group -> group.at()
+                        .get("leader")
+                        .filter(Setting::hasEntries)
+                        .ifPresent(leader -> leader.refuse(
+                                List.of(LeaderProbe.LABEL), "only pods on Kubernetes have labels that change")));
         RecordedVariables variables = UsedVariables.of(file, sources, environment, secrets);
         if (settings.client().offered() instanceof TakesOperations) {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it

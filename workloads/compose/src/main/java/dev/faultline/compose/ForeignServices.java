@@ -5,12 +5,14 @@ import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.internal.init.Draft;
+import dev.faultline.compose.internal.init.Observer;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.Variables;
 import dev.faultline.compose.yaml.YamlFile;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.image.Once;
 import dev.faultline.harness.image.Systems;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +39,9 @@ import java.util.stream.Stream;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class ForeignServices {
+    /** In the text for {@link #draft}, this label of a service lists its directories on persistent volumes. */
+    public static final String CLAIMS = Draft.CLAIMS;
+
     /** These settings need containers that Faultline itself creates. */
     private static final List<String> UNSUPPORTED =
             List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY);
@@ -53,6 +59,11 @@ public final class ForeignServices {
      * @param ports the TCP ports that it declares
      */
     public record Outline(String name, String image, List<String> replicas, List<Integer> ports) {}
+
+    /** A cluster whose nodes have labels, by which the setting {@code leader} can find the leader. */
+    public interface Labelled {
+        Map<String, String> labels(Node node);
+    }
 
     /**
      * Checks the settings.
@@ -88,16 +99,39 @@ public final class ForeignServices {
                 });
     }
 
+    private ForeignServices(ForeignServices other, FaultlineSection settings) {
+        this.file = other.file;
+        this.secrets = other.secrets;
+        this.settings = settings;
+        this.places = other.places;
+        this.members.addAll(other.members);
+    }
+
+    /** The same, except that the login for a node comes from the settings that the function returns. */
+    public ForeignServices loggingInWith(Function<Node, ForeignServices> actual) {
+        return new ForeignServices(this, LoginByNode.of(settings, node -> actual.apply(node).settings));
+    }
+
     /** Reads settings from the text of a file, where they may also stand under {@code x-faultline}. */
     public static Setting parse(String text, String name, Project project) {
         Setting top = YamlFile.parse(text, name, project, new Variables(project.variables()));
         return top.get(ComposeFile.SECTION).orElse(top);
     }
 
-    /** Guesses the settings for the services of this Compose text, in which variables stay as they are written. */
-    public static String draft(String compose, Project project) {
+    /**
+     * Guesses the settings for the services of this Compose text, in which variables stay as they are written.
+     *
+     * @param copyable the text without the values that must not be copied into the settings
+     */
+    public static String draft(String compose, String copyable, Project project) {
         Setting top = YamlFile.parse(compose, project.name(), project, text -> text);
-        return Draft.of(ComposeFile.services(top, project).values(), top, top, compose);
+        return Draft.of(ComposeFile.services(top, project).values(), top, top, copyable);
+    }
+
+    /** As {@link #draft}, for settings that are found on the running services. */
+    public static Observer observer(String compose, String copyable, Project project, List<String> paths) {
+        Setting top = YamlFile.parse(compose, project.name(), project, text -> text);
+        return new Observer(ComposeFile.services(top, project).values(), top, top, copyable, paths);
     }
 
     private static Setting services(List<Outline> outlines, Project project) {

@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.image.LeaderFinder;
 import dev.faultline.harness.image.Systems;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ record Group(
         Setting at,
         List<Service> services,
         Map<String, Ports> ports,
-        Optional<LeaderProbe> leader,
+        Optional<LeaderFinder> leader,
         Optional<String> data,
         Optional<IntUnaryOperator> quorum,
         List<String> calls) {
@@ -94,7 +95,7 @@ record Group(
                 group,
                 nodes,
                 ports.read(leader.flatMap(LeaderProbe::port)),
-                leader,
+                leader.map(LeaderFinder.class::cast),
                 group.get("data", Group::folder),
                 group.get("quorum", Group::quorum),
                 calls(group));

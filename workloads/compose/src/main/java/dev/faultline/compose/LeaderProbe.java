@@ -27,9 +27,11 @@ import java.util.regex.Pattern;
 
 /**
  * Asks each node whether it leads: by a command in its container, which exits with code 0 on the leader, or by a URL, which answers with
- * success and contains a string.
+ * success and contains a string. On Kubernetes, a label of its pod can say so too.
  */
 final class LeaderProbe implements LeaderFinder {
+    static final String LABEL = "label";
+
     private static final Pattern PLACE = Pattern.compile("\\{host}:(?:(\\d{1,5})|\\{port})");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -54,7 +56,7 @@ final class LeaderProbe implements LeaderFinder {
      * A probe.
      *
      * @param command empty for a URL
-     * @param holds what the leader's answer contains; empty where any will do
+     * @param holds what the leader's answer contains, or empty where any will do; without a command and a URL, the leader's label
      * @param timeout the user's limit for one probe
      * @param tls present for an https URL
      */
@@ -75,7 +77,17 @@ final class LeaderProbe implements LeaderFinder {
             }
             return new LeaderProbe(words, "", "", timeout, Optional.empty());
         }
-        leader.allow(List.of("url", "holds"));
+        Optional<Setting> label = leader.get(LABEL);
+        leader.allow(List.of("url", "holds", LABEL));
+        if (label.isPresent()) {
+            leader.refuse(List.of("url", "holds"), "give either a URL or a label");
+            if (!label.get().text().matches("[\\w./-]+=[\\w.-]*")) {
+                throw label.get()
+                        .wrong("must be a label with its value, such as role=primary, not \""
+                                + label.get().text() + "\"");
+            }
+            return new LeaderProbe(List.of(), "", label.get().text(), timeout, Optional.empty());
+        }
         Setting url = leader.need("url");
         if (!url.text().matches("https?://\\{host}:(\\d{1,5}|\\{port})(/\\S*)?")) {
             throw url.wrong("must be a URL such as http://{host}:8008/leader, not \"" + url.text() + "\"");
@@ -141,6 +153,12 @@ final class LeaderProbe implements LeaderFinder {
     }
 
     private Answer ask(Node node, Cluster cluster, Duration limit) {
+        if (command.isEmpty() && url.isEmpty()) {
+            String[] label = holds.split("=", -1);
+            boolean leads = label[1].equals(
+                    ((ForeignServices.Labelled) cluster).labels(node).get(label[0]));
+            return new Answer(leads, "its pod " + (leads ? "has" : "lacks") + " the label " + holds, Optional.empty());
+        }
         String probe = command.isEmpty() ? "GET " + url : "the leader command";
         try {
             return command.isEmpty() ? get(node, limit) : run(node, cluster, limit);

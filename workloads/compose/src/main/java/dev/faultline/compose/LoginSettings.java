@@ -39,7 +39,8 @@ final class LoginSettings {
     }
 
     private static ClientTls fromFiles(Setting tls) {
-        tls.allow(List.of("ca-file", "cert-file", "key-file", "name"));
+        tls.allow(List.of("ca-file", "cert-file", "key-file", "name", "secret", "ca-secret"));
+        tls.refuse(List.of("secret", "ca-secret"), "only Kubernetes has Secrets; use ca-file and cert-file");
         ClientTls trusting = tls.get("ca-file", file -> checked(file, () -> ClientTls.trusting(file.path())))
                 .orElseGet(ClientTls::trustingDefaults);
         if (tls.get("key-file").isPresent()) {

@@ -51,7 +51,7 @@ public final class ObservedSection {
 
     /** A system in which each lasting service is a node, and in which no guessed port of an application has to open. */
     public SystemUnderTest trial() {
-        Setting section = ForeignServices.parse(observer.trial(), path.toString(), file.project());
+        Setting section = ForeignServices.parse(observer.trial(false), path.toString(), file.project());
         for (String key : OF_START) {
             Optional<Setting> own = file.top().get(ComposeFile.SECTION).flatMap(existing -> existing.get(key));
             if (own.isPresent()) {

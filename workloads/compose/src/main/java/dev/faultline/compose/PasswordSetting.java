@@ -34,7 +34,8 @@ final class PasswordSetting {
                 throw path.wrong(String.valueOf(e.getMessage()));
             }
         }
-        password.allow(List.of("file", "service", "variable"));
+        password.allow(List.of("file", "service", "variable", "secret", "key"));
+        password.refuse(List.of("secret", "key"), "only Kubernetes has Secrets; use file, or service and variable");
         String name = password.need("service").oneOf(file.services().keySet().toArray(String[]::new));
         Service service = Optional.ofNullable(file.services().get(name)).orElseThrow();
         Setting variable = password.need("variable");

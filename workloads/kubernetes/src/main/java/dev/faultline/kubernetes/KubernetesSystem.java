@@ -1,14 +1,9 @@
 package dev.faultline.kubernetes;
 
-import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.Contexts;
-import dev.faultline.kubernetes.internal.system.Description;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import dev.faultline.kubernetes.internal.system.SystemRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +37,7 @@ public final class KubernetesSystem {
      * Begins the description.
      *
      * @param system a manifest file, a directory of them or a Helm chart, which each run deploys into a new namespace; or running
-     *     workloads such as {@code statefulset/etcd}, which need a {@link #namespace}
+     *     workloads such as {@code statefulset/etcd} or {@code pods}, which need a {@link #namespace}
      */
     public static KubernetesSystem of(String system) {
         return new KubernetesSystem(system);
@@ -102,36 +97,10 @@ public final class KubernetesSystem {
      * @throws IllegalArgumentException with a one-line message that names the option or setting and its allowed values
      */
     public SystemUnderTest build() {
-        try {
-            KubernetesClient client = new KubernetesClientBuilder()
-                    .withConfig(Contexts.config(kubeconfig, context))
-                    .build();
-            Description description = describe(client);
-            ClusterChoice choice = new ClusterChoice(kubeconfig, context, namespace, toolsImage);
-            return description
-                    .settings()
-                    .builder(word, ApiFaults.IMAGES)
-                    .startsWithin(description.subject().startsWithin())
-                    .provider(new KubernetesSource(client, choice, allowed, description.subject()))
-                    .build();
-        } catch (IllegalArgumentException e) {
-            throw Secrets.mask(e);
+        if (context.isEmpty()) {
+            throw Contexts.missing();
         }
-    }
-
-    private Description describe(KubernetesClient client) {
-        boolean running = Description.namesRunning(system);
-        if (running != namespace.isPresent()) {
-            throw new IllegalArgumentException(
-                    running
-                            ? "--namespace: is missing; name the namespace in which " + system + " runs"
-                            : "--namespace: applies only to --system statefulset/NAME or deployment/NAME; manifests are deployed into a new namespace");
-        }
-        if (running && !values.isEmpty()) {
-            throw new IllegalArgumentException("--values: applies only to a Helm chart, not to " + system);
-        }
-        return running
-                ? Description.ofRunning(client, namespace.orElseThrow(), system, settings, System.getenv())
-                : Description.ofFiles(Path.of(system), values, settings, System.getenv());
+        ClusterChoice choice = new ClusterChoice(kubeconfig, context, namespace, toolsImage);
+        return new SystemRequest(system, word, choice, List.copyOf(values), settings, allowed).build();
     }
 }

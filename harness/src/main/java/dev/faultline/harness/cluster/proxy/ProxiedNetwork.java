@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +57,10 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     /** Where a node's proxy is told what to do. */
     public static final int API_PORT = ProxyPlan.API_PORT;
+
+    /** The ports from which sshd takes one in a pod, which may have several containers of tools and an sshd of its own. */
+    public static final List<Integer> SSH_IN_PODS =
+            IntStream.range(17_422, 17_454).boxed().toList();
 
     private static final List<String> ALL_PACKETS = List.of("");
 

@@ -28,6 +28,7 @@ public final class LocalKubernetes {
     /** The name of the tools image in the nodes. Its registry does not exist, so no cluster pulls a stranger's image by it. */
     public static final String TOOLS_IMAGE = "faultline.test/tools:1";
 
+    private static final String METRICS_IMAGE = "faultline.test/metrics-server:1";
     private static final String SIZE_LABEL = "faultline.dev/nodes";
     private static final String FAILED = "faultline.dev/failed:NoSchedule";
     private static final String SPARED = "faultline.dev/control-plane:PreferNoSchedule";
@@ -82,8 +83,8 @@ public final class LocalKubernetes {
     }
 
     /**
-     * Starts the cluster unless it runs, and loads the tools image. A cluster whose control plane has stopped is replaced,
-     * because it kept its objects in memory.
+     * Starts the cluster unless it runs, and loads the tools image. A cluster whose control plane has ended without {@link #stop} is
+     * replaced, because it kept its objects in memory.
      *
      * @param wanted the number of nodes; if empty, that of the existing cluster, or 1
      */
@@ -99,7 +100,7 @@ public final class LocalKubernetes {
             List<Node> found = nodes();
             boolean usable = !found.isEmpty()
                     && found.size() == found.get(0).clusterSize()
-                    && found.get(0).started();
+                    && (found.get(0).started() || found.get(0).saved());
             int size = wanted.orElse(found.isEmpty() ? 1 : found.get(0).clusterSize());
             if (usable && size != found.size()) {
                 throw new IllegalArgumentException("--nodes: must be " + found.size() + ", as in the running cluster;"
@@ -112,6 +113,34 @@ public final class LocalKubernetes {
             });
         });
         load(List.of(TOOLS_IMAGE, Provisioner.WITH_ETCD), progress);
+    }
+
+    /** Stops the nodes, and returns whether there are any. {@link #start} brings the cluster back with its objects, volumes and images. */
+    public boolean stop() {
+        return locked(Progress.silent(), () -> {
+            List<String> names = nodes().stream().map(Node::name).toList();
+            if (!names.isEmpty()) {
+                docker("stopping the cluster", List.of("stop", "--time=60"), names);
+            }
+            return !names.isEmpty();
+        });
+    }
+
+    /** Builds and starts a metrics server, which autoscalers need, and waits until it answers. */
+    public void addMetricsServer(Progress progress) {
+        String node = provisioner.provision(Progress.silent()).node();
+        docker.name(provisioner.withLayer(SystemImage.KUBERNETES_METRICS, node, progress), METRICS_IMAGE);
+        load(List.of(METRICS_IMAGE), progress);
+        String manifest = new BuildContext(Resources.filesBelow(SystemImage.KUBERNETES_METRICS))
+                .text("install.yaml")
+                .replace("@NODE@", controlPlane());
+        String install =
+                "echo \"$0\" | kubectl apply -f - && kubectl wait --for condition=Available --timeout 3m apiservice/v1beta1.metrics.k8s.io";
+        new Steps(machine, progress).provide("metrics", Optional::empty, work -> {
+            work.activity("starting the metrics server");
+            docker("starting the metrics server", List.of("exec", controlPlane(), "sh", "-c", install, manifest));
+            return "the metrics server answers";
+        });
     }
 
     /** Copies images from the Docker daemon to every node that lacks their current version. */
@@ -350,19 +379,21 @@ public final class LocalKubernetes {
         }
     }
 
-    private record Node(String name, String state, int clusterSize) {
+    /** @param saved whether it has exited after saving its objects */
+    private record Node(String name, String state, int clusterSize, boolean saved) {
         boolean started() {
             return state.equals("running") || state.equals("paused");
         }
     }
 
     private List<Node> nodes() {
-        String format = "--format={{.Names}} {{.State}} {{.Label \"" + SIZE_LABEL + "\"}}";
+        String format = "--format={{.Names}} {{.State}} {{.Label \"" + SIZE_LABEL + "\"}} {{.Status}}";
         return docker("listing the cluster", List.of("ps", "--all", filter(), format))
                 .lines()
                 .sorted()
-                .map(line -> line.split(" ", -1))
-                .map(fields -> new Node(fields[0], fields[1], Integer.parseInt(fields[2])))
+                .map(line -> line.split(" ", 4))
+                .map(fields ->
+                        new Node(fields[0], fields[1], Integer.parseInt(fields[2]), fields[3].startsWith("Exited (0)")))
                 .toList();
     }
 

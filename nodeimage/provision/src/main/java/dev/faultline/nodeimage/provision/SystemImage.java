@@ -31,7 +31,11 @@ final class SystemImage {
     /** The layer with the programs that Faultline runs inside a Kubernetes cluster. */
     static final String KUBERNETES_TOOLS = "kubernetes-tools";
 
-    private static final Set<String> LAYERS = Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS);
+    /** The layer with the metrics server of the local Kubernetes cluster. */
+    static final String KUBERNETES_METRICS = "kubernetes-metrics";
+
+    private static final Set<String> LAYERS =
+            Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS, KUBERNETES_METRICS);
     private static final Pattern RELEASE = Pattern.compile("(.+)@(\\d+(?:\\.\\d+)+)");
 
     private final Machine machine;

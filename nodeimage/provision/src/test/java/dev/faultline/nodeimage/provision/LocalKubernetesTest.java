@@ -54,7 +54,7 @@ class LocalKubernetesTest {
     @Test
     void an_image_is_copied_only_to_the_nodes_that_lack_it() {
         machine.on("docker image inspect", says("sha256:1"))
-                .on("docker ps", says("k-2 running 2\nk-1 running 2"))
+                .on("docker ps", says("k-2 running 2 Up 2 minutes\nk-1 running 2 Up 2 minutes"))
                 .on("docker exec k-1", says(""))
                 .on("docker exec k-2", says("app:1=sha256:1"))
                 .on("sh -c", says(""));

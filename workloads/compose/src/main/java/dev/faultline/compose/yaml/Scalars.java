@@ -62,6 +62,15 @@ public final class Scalars {
                 .orElse(value);
     }
 
+    /** The number that Go's YAML parsers read; empty if they read something else. */
+    public static Optional<Number> number(String value) {
+        return integer(value).map(Scalars::smallest).or(() -> decimal(value).map(Double::valueOf));
+    }
+
+    private static Number smallest(BigInteger number) {
+        return number.bitLength() < Integer.SIZE ? (Number) number.intValue() : number;
+    }
+
     /** Empty unless it is an integer of at most 64 bits; a leading zero means octal. */
     static Optional<BigInteger> integer(String value) {
         Matcher form = INTEGER.matcher(digits(value));

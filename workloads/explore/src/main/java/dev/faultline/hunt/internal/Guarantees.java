@@ -153,8 +153,12 @@ public record Guarantees(
 
     private List<AllowedFault> faults(SystemUnderTest system, TestBuilder trial, List<String> leftOut) {
         List<String> maintenance = Faults.names(Faults.maintenance(system));
-        List<String> defaults =
-                Stream.concat(DEFAULT_FAULTS.stream(), maintenance.stream()).toList();
+        List<String> possible = Faults.namesOn(system, Faults.available(system));
+        // A kill restarts only a pod's container, and so misses data that is on no persistent volume.
+        List<String> defaults = Stream.of(
+                        DEFAULT_FAULTS.stream(), possible.stream().filter("pod-delete"::equals), maintenance.stream())
+                .flatMap(names -> names)
+                .toList();
         List<String> asked = faults.isEmpty() ? List.of(DEFAULT) : faults;
         List<String> words = asked.stream()
                 .filter(word -> !word.equals("none"))
@@ -177,7 +181,7 @@ public record Guarantees(
         if (!impossible.isEmpty()) {
             leftOut.add("faults that this cluster or machine does not support: " + String.join(", ", impossible));
         }
-        List<String> others = new ArrayList<>(Faults.namesOn(system, Faults.available(system)));
+        List<String> others = new ArrayList<>(possible);
         others.removeIf(name -> name.contains("+")); // A hunt combines faults itself.
         others.removeIf(name -> words.stream().anyMatch(word -> word.split("[:@]", 2)[0].equals(name)));
         if (!others.isEmpty()) {

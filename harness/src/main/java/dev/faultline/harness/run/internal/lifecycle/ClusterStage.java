@@ -2,10 +2,17 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.internal.OutlivesRun;
+import dev.faultline.harness.cluster.internal.StoresDiagnostics;
 import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.system.MountsFileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +50,9 @@ public record ClusterStage(RunContext run) {
         for (Participant participant : participants) {
             provider = participant.equip(provider);
         }
+        if (provider instanceof StoresDiagnostics diagnosing) {
+            provider = diagnosing.storingIn(run.folder.path(), run.progress::note);
+        }
         return provider.provide(
                 run.folder.path().getFileName().toString(),
                 test.shape().nodes(),
@@ -55,7 +65,7 @@ public record ClusterStage(RunContext run) {
                 "cluster", run.names(cluster).of(cluster.names()) + " " + cluster.standing(), run.millisSince(began));
     }
 
-    /** Collects the logs and removes the cluster. A failure to remove it is printed, and changes no verdict. */
+    /** Collects the logs and removes the cluster. A failure is printed, and is an incident if the nodes outlive the run. */
     public void tearDown(Cluster cluster, boolean leaveRunning) {
         long began = run.clock.nanos();
         LogCollection.collect(run.test.system(), cluster, run.logs);
@@ -74,10 +84,22 @@ public record ClusterStage(RunContext run) {
             run.progress.step("cleaned", "logs kept, " + cluster.closed(), run.millisSince(began));
         } catch (RuntimeException e) {
             LOG.error("the cluster could not be removed", e);
+            if (cluster instanceof OutlivesRun nodes && nodes.attached()) {
+                addIncident("the clean-up failed: " + e.getMessage());
+            }
             run.progress.step(
                     "cleaned",
                     "FAILED: " + e.getMessage() + "; the next run removes what is left",
                     run.millisSince(began));
         }
+    }
+
+    private void addIncident(String incident) {
+        Path file = run.folder.faults();
+        FaultsRecord old =
+                Files.exists(file) ? Json.read(file, FaultsRecord.class) : new FaultsRecord(List.of(), null, List.of());
+        List<String> incidents = new ArrayList<>(old.incidents());
+        incidents.add(incident);
+        Json.write(file, new FaultsRecord(old.faults(), old.recovery(), incidents, old.variantsLeftOut()));
     }
 }

@@ -158,7 +158,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
     static void requireAvailable(String where, String fault, Optional<String> lack) {
         if (lack.isPresent()) {
             throw new IllegalArgumentException(
-                    where + ": " + fault + " is not available on this machine: " + lack.get() + ", or leave it out");
+                    where + ": " + fault + " is not available here: " + lack.get() + ", or leave it out");
         }
     }
 

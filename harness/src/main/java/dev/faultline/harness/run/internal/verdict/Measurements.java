@@ -17,6 +17,7 @@ import dev.faultline.harness.measure.breakdown.LevelComparison;
 import dev.faultline.harness.measure.breakdown.Partitions;
 import dev.faultline.harness.measure.breakdown.Takeovers;
 import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.internal.Scaling;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
@@ -38,6 +39,7 @@ import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.ScalingFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.RequestCount;
@@ -78,7 +80,8 @@ final class Measurements {
                         options,
                         run.history(),
                         run.ofWorkload().verdict()));
-        metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null));
+        metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null))
+                .withScaling(scaling());
         Objectives byFigures = Objectives.judge(wanted, metrics, run.faults(), folder);
         Objectives unstarved = Starvation.of(run)
                 .map(starved -> starved.against(
@@ -108,15 +111,33 @@ final class Measurements {
         return whyUndecided;
     }
 
-    private AlertAnalysis.Load load(@Nullable RateFigures rate) {
-        Offer offer = run.offer();
-        long start = run.history().operations().stream()
+    private long loadStart() {
+        return run.history().operations().stream()
                 .mapToLong(Operation::invokedAt)
                 .min()
                 .orElse(0);
+    }
+
+    /** A fault that changes the number of replicas would pass for the autoscaler's work. */
+    private List<ScalingFigures> scaling() {
+        Offer offer = run.offer();
+        if (offer == null
+                || offer.pacing().isConstant()
+                || run.faults().faults().stream().anyMatch(fault -> fault.kind().equals("pod-scale"))) {
+            return List.of();
+        }
+        return Scaling.of(
+                StoredRun.lines(folder.events(), NodeEvent.class),
+                offer.pacing(),
+                loadStart(),
+                new LoadSpan(test, run.history(), run.faults()).end());
+    }
+
+    private AlertAnalysis.Load load(@Nullable RateFigures rate) {
+        Offer offer = run.offer();
         List<Burst> bursts = offer == null || rate == null
                 ? List.of()
-                : offer.bursts(start).stream()
+                : offer.bursts(loadStart()).stream()
                         .map(burst -> burst.untilWorkedOff(rate.overloads()))
                         .toList();
         return new AlertAnalysis.Load(new LoadSpan(test, run.history(), run.faults()).end(), bursts);

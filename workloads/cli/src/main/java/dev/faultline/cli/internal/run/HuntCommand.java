@@ -104,7 +104,7 @@ public final class HuntCommand implements Callable<Integer> {
             defaultValue = "",
             paramLabel = "KIND,...",
             description = "The faults that the system claims to tolerate, or none. The word default stands for kills,"
-                    + " pauses, network faults and the system's maintenance actions, such as compaction. To add other"
+                    + " pauses, network faults, deletions of pods and the system's maintenance actions, such as compaction. To add other"
                     + " faults, list them after it, as in default,clock,disk:lose.")
     String faults = "";
 

@@ -2,11 +2,13 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.cli.internal.options.DescribedSystems;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.KubernetesSystem;
 import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
-import dev.faultline.kubernetes.internal.system.Description;
+import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.SystemRequest;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,7 @@ final class KubernetesOptions {
             paramLabel = "NAME",
             description =
                     "Runs the test on Kubernetes, in this context of the kubeconfig. --system then names a manifest, a"
-                            + " directory of manifests, a Helm chart, or a running statefulset/NAME or deployment/NAME.")
+                            + " directory of manifests, a Helm chart, or a running statefulset/NAME, deployment/NAME or pods.")
     String context = "";
 
     @Option(
@@ -106,29 +108,36 @@ final class KubernetesOptions {
     Optional<SystemUnderTest> system(String name, @Nullable String provider, ClassPathOption classPath) {
         if (!KubernetesSource.NAME.equals(provider)) {
             Optional<String> option = given().keySet().stream().findFirst();
-            if (option.isEmpty()) {
+            if (option.isEmpty() && (provider != null || !hasSettings(name))) {
                 return Optional.empty();
             }
             if (provider != null) {
-                throw new IllegalArgumentException(
-                        option.get() + ": applies only to --provider " + KubernetesSource.NAME + ", not " + provider);
+                throw new IllegalArgumentException(option.orElseThrow() + ": applies only to --provider "
+                        + KubernetesSource.NAME + ", not " + provider);
             }
         }
         classPath.load(); // the settings may need a driver from there
         return Optional.of(READ.computeIfAbsent(List.of(name, given()), key -> read(name)));
     }
 
+    /** Whether the name is a path to manifests that have their settings beside them. */
+    private static boolean hasSettings(String name) {
+        return DescribedSystems.isFile(name) && SettingsDraft.existsFor(Path.of(name));
+    }
+
     private SystemUnderTest read(String name) {
-        KubernetesSystem system = KubernetesSystem.of(name)
-                .calledAs(Description.namesRunning(name) ? name : Places.fromTop(Path.of(name)));
-        nonEmpty(context).ifPresent(system::context);
-        nonEmpty(kubeconfig).map(Path::of).ifPresent(system::kubeconfig);
-        nonEmpty(namespace).ifPresent(system::namespace);
-        nonEmpty(settings).map(Path::of).ifPresent(system::settings);
-        nonEmpty(toolsImage).ifPresent(system::toolsImage);
-        Words.list(values).forEach(file -> system.values(Path.of(file)));
-        Words.list(allowed).forEach(system::allow);
-        return system.build();
+        return new SystemRequest(
+                        name,
+                        namespace.isEmpty() ? Places.fromTop(Path.of(name)) : name,
+                        new ClusterChoice(
+                                nonEmpty(kubeconfig).map(Path::of),
+                                nonEmpty(context),
+                                nonEmpty(namespace),
+                                nonEmpty(toolsImage).orElse(ClusterChoice.LOCAL_TOOLS_IMAGE)),
+                        Words.list(values).stream().map(Path::of).toList(),
+                        nonEmpty(settings).map(Path::of),
+                        Words.list(allowed))
+                .build();
     }
 
     private static Optional<String> nonEmpty(String value) {

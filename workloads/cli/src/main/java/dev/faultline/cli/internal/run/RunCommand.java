@@ -76,7 +76,7 @@ public final class RunCommand implements Callable<Integer> {
             names = "--dry-run",
             description =
                     "Checks the options, the Compose file and the schedule for mistakes, and exits without"
-                            + " starting a cluster. On Kubernetes it also checks your permissions and lists the steps of the run.")
+                            + " starting a cluster. For Kubernetes it lists the steps of the run; with --context it also checks your permissions, and lets the API server validate the objects.")
     boolean dryRun;
 
     @Mixin

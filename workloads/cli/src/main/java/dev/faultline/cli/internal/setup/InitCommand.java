@@ -18,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,8 +81,8 @@ public final class InitCommand implements Callable<Integer> {
     @Nullable
     Path java;
 
-    @Option(names = "--values", split = ",", paramLabel = "FILE", description = "Files with values for the Helm chart.")
-    List<Path> values = List.of();
+    @Mixin
+    KubernetesInit kubernetes = new KubernetesInit();
 
     @Mixin
     ClassPathOption classPath = new ClassPathOption();
@@ -107,11 +106,14 @@ public final class InitCommand implements Callable<Integer> {
             System.out.print(Section.schema());
             return ExitCode.VALID;
         }
-        if (SettingsDraft.appliesTo(file)) {
-            return kubernetes();
-        }
-        if (!values.isEmpty()) {
-            throw new IllegalArgumentException("--values: applies only to a Helm chart");
+        boolean manifests = SettingsDraft.appliesTo(file);
+        kubernetes.validate(manifests, observe);
+        if (manifests) {
+            if (check) {
+                throw new IllegalArgumentException(
+                        "--check: applies only to a Compose file; check manifests with run --dry-run");
+            }
+            return observe ? kubernetes.observe(file, paths, classPath) : kubernetes.guess(file);
         }
         if (observe) {
             return observe();
@@ -143,28 +145,14 @@ public final class InitCommand implements Callable<Integer> {
         return ExitCode.VALID;
     }
 
-    private int kubernetes() throws IOException {
-        if (check || observe) {
-            throw new IllegalArgumentException((check ? "--check" : "--observe") + ": applies only to a Compose file");
-        }
-        Path settings = SettingsDraft.write(file, values);
-        System.out.println("written to " + settings + ":");
-        System.out.print(Files.readString(settings));
-        System.out.println("next: check the comments in " + settings + ", then run ./faultline run --system " + file
-                + values.stream().map(each -> " --values " + each).collect(Collectors.joining()) + " --context NAME");
-        return ExitCode.VALID;
-    }
-
     private int observe() throws IOException, InterruptedException {
         ObservedSection section = new ObservedSection(file, System.getenv(), paths);
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
         Observer observer = section.observer();
-        do {
-            int code = new StackCheck(classPath, section.trial(), services).observe(observer);
-            if (code != ExitCode.VALID) {
-                return code;
-            }
-        } while (observer.needsAnotherStart());
+        int code = new StackCheck(classPath, section.trial(), services).observe(observer);
+        if (code != ExitCode.VALID) {
+            return code;
+        }
         if (observer.problem().isPresent()) {
             print("not written to " + file + ":", section.text());
             System.out.println("FAILED  " + observer.problem().get());

@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code faultline provision} that concern Kubernetes, and what they do. */
 final class KubernetesSetup {
-    @Option(names = "--kubernetes", description = "Starts a local Kubernetes cluster, unless it already runs.")
+    @Option(
+            names = "--kubernetes",
+            description =
+                    "Starts a local Kubernetes cluster, unless it already runs. A stopped one comes back as it was.")
     boolean cluster;
 
     @Option(
@@ -28,6 +31,15 @@ final class KubernetesSetup {
             paramLabel = "IMAGE",
             description = "Copies these images from Docker into the cluster's nodes, separated by commas.")
     List<String> load = List.of();
+
+    @Option(
+            names = "--metrics-server",
+            description =
+                    "Adds a metrics server, which autoscalers need. Building it needs Go, and takes some minutes the first time.")
+    boolean metrics;
+
+    @Option(names = "--stop", description = "Stops the cluster, and keeps its objects, volumes and images.")
+    boolean stop;
 
     @Option(names = "--remove", description = "Removes the cluster and all its data.")
     boolean remove;
@@ -45,12 +57,15 @@ final class KubernetesSetup {
     }
 
     void validate() {
-        String other = nodes != null ? "--nodes" : !load.isEmpty() ? "--load" : "";
-        if (!cluster && (remove || !other.isEmpty())) {
-            throw new IllegalArgumentException((remove ? "--remove" : other) + ": needs --kubernetes");
+        String ending = remove ? "--remove" : stop ? "--stop" : "";
+        String other = nodes != null
+                ? "--nodes"
+                : !load.isEmpty() ? "--load" : metrics ? "--metrics-server" : remove && stop ? "--stop" : "";
+        if (!cluster && !(ending + other).isEmpty()) {
+            throw new IllegalArgumentException((ending.isEmpty() ? other : ending) + ": needs --kubernetes");
         }
-        if (remove && !other.isEmpty()) {
-            throw new IllegalArgumentException(other + ": cannot be combined with --remove");
+        if (!ending.isEmpty() && !other.isEmpty()) {
+            throw new IllegalArgumentException(other + ": cannot be combined with " + ending);
         }
     }
 
@@ -64,8 +79,17 @@ final class KubernetesSetup {
         if (remove) {
             console.line(
                     local.remove() ? "Removed the cluster " + local.context() + "." : "There is no local cluster.");
+        } else if (stop) {
+            console.line(
+                    local.stop()
+                            ? "Stopped the cluster " + local.context()
+                                    + ". Start it again with: faultline provision --kubernetes"
+                            : "There is no local cluster.");
         } else if (cluster) {
             local.start(nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes), progress);
+            if (metrics) {
+                local.addMetricsServer(progress);
+            }
             if (!load.isEmpty()) {
                 local.load(load, progress);
             }

@@ -6,6 +6,7 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.internal.init.Observer;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.RecordedHistory;
@@ -98,8 +99,16 @@ final class StackCheck {
         });
     }
 
-    /** Hands the stack to the observer without any load, and reports on the services only if they do not start. */
+    /** Hands the stack to the observer without any load, as often as it asks. It reports on the services only if they do not start. */
     int observe(Observer observer) throws InterruptedException {
+        int code;
+        do {
+            code = observeOnce(observer);
+        } while (code == ExitCode.VALID && observer.needsAnotherStart());
+        return code;
+    }
+
+    private int observeOnce(Observer observer) throws InterruptedException {
         return execute(
                 false,
                 (cluster, report) -> observer.observe(
@@ -158,7 +167,11 @@ final class StackCheck {
                 return; // The temporary directory is removed at the same time, so the run cannot store its files.
             }
             if (!report.isInspected()) {
-                throw e; // There was no cluster, so the message is all that is known.
+                // There was no cluster, so the message is all that is known.
+                throw e instanceof ProviderException
+                        ? new ProviderException(
+                                String.valueOf(e.getMessage()).replaceFirst("; \\S+ has the logs.*", ""), e)
+                        : e;
             }
             // The report shows the last lines of the logs itself, and their files are not kept.
             String first = String.valueOf(e.getMessage()).lines().findFirst().orElse("");

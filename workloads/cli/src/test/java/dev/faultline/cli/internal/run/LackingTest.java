@@ -49,7 +49,7 @@ class LackingTest {
     void a_fault_that_is_asked_for_by_name_is_refused_with_the_reason_and_what_helps() {
         assertThatThrownBy(() -> planned("--faults", "kill,clock"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("--faults: clock is not available on this machine: this is arm64; use another processor,"
+                .hasMessage("--faults: clock is not available here: this is arm64; use another processor,"
                         + " or leave it out");
     }
 
@@ -67,7 +67,7 @@ class LackingTest {
                         + " \"shape\": \"%s\", \"targets\": [\"n1\"], \"links\": [\"n1->n2\"]}]}";
         Files.writeString(file, schedule.formatted("reset"));
         assertThatThrownBy(() -> planned("--schedule", file.toString()))
-                .hasMessage("--schedule: " + file + ": fault 1: connection reset is not available on this machine:"
+                .hasMessage("--schedule: " + file + ": fault 1: connection reset is not available here:"
                         + " no INET_DIAG_DESTROY; use another kernel, or leave it out");
         Files.writeString(file, schedule.formatted("half-open"));
         assertThat(planned("--schedule", file.toString())).hasSize(1);

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** Writes the settings of the section. Comments that begin with "Guess:", "Fill in" or "To do:" need the user. */
 public final class Draft {
+    /** The label that lists the directories of a service that are known to be persistent. */
+    public static final String CLAIMS = "faultline.claims";
+
     private final Guess guess;
     private final List<NamedGroup> groups;
     private final Lines lines;

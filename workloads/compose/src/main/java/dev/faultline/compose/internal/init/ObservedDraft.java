@@ -232,7 +232,7 @@ final class ObservedDraft {
                     "data",
                     Credentials.quoted(all.get(0).replace("$", "$$")),
                     "the only mount that it has written to.");
-        } else if (part.isStore()) {
+        } else if (part.isStore() || !part.claims().isEmpty()) {
             plain.addData(part);
         }
     }

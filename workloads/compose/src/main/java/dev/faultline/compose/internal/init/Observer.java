@@ -63,8 +63,12 @@ public final class Observer {
         this.seen = new Observation(guess);
     }
 
-    /** Settings that start the stack. Their port stands for {@link #reachable} and {@link #awaited}. */
-    public String trial() {
+    /**
+     * Settings that start the stack.
+     *
+     * @param withPorts whether each group has its likeliest port; otherwise one port stands for {@link #reachable} and {@link #awaited}
+     */
+    public String trial(boolean withPorts) {
         Lines lines = new Lines();
         SetupDraft setup = new SetupDraft(guess, lines);
         List<NamedGroup> groups = NamedGroup.of(guess);
@@ -74,7 +78,12 @@ public final class Observer {
                 "groups",
                 () -> groups.forEach(group -> lines.nest(group.name(), () -> {
                     lines.stated("nodes", group.services().toString());
-                    lines.stated("port", "80");
+                    String open = reachable(group.services().get(0)).stream()
+                            .findFirst()
+                            .map(String::valueOf)
+                            .orElse("none");
+                    lines.stated(
+                            "port", withPorts && !(open.equals("none") && group.equals(groups.get(0))) ? open : "80");
                     if (group.isFirstIn(groups)) {
                         setup.addCommand(group.tier());
                     }

@@ -117,8 +117,10 @@ record Product(String word, Map<String, String> settings) {
     }
 
     static Optional<Product> of(Clues service, List<Product> products) {
-        Optional<Product> product =
-                byNames(service, products).or(() -> byTraces(service, products)).or(() -> byPort(service, products));
+        Optional<Product> product = byNames(service, products)
+                .map(named -> byProgram(service, named, products))
+                .or(() -> byTraces(service, products))
+                .or(() -> byPort(service, products));
         String word = product.map(Product::word).orElse("unknown");
         return products.stream()
                 .filter(role -> role.words("role-of").contains(word))
@@ -155,6 +157,14 @@ record Product(String word, Map<String, String> settings) {
                 .or(() -> byName)
                 .or(() -> official)
                 .or(() -> byImage.or(() -> named(service.source(), products)).filter(product -> !application));
+    }
+
+    /** A product's image may also hold another product, as Kafka's holds ZooKeeper. The command and the ports then show which one runs. */
+    private static Product byProgram(Clues service, Product named, List<Product> products) {
+        return named(service.command().replaceFirst("\\s.*", "").replaceFirst(".*/", ""), products)
+                .filter(other -> service.ports().contains(other.port())
+                        && !service.ports().contains(named.port()))
+                .orElse(named);
     }
 
     /** An image with an unknown name that starts a product's program, or has its directories. */

@@ -99,7 +99,8 @@ record QuorumGuess(String value, Optional<String> assumption) {
             return assuming("majority", "these nodes elect a leader, which takes a majority.");
         }
         boolean peers = tier.relatesTo(tier, Clues::hasAddressOf) && !Routes.forwards(tier.first());
-        boolean keepsData = tier.data().isPresent() && !tier.first().isBuilt();
+        boolean keepsData = !tier.claims().isEmpty()
+                || (tier.data().isPresent() && !tier.first().isBuilt());
         return tier.product.isEmpty() && (peers || (keepsData && tier.calls.isEmpty()))
                 ? assuming("majority", "these nodes form a cluster that needs a majority.")
                 : new QuorumGuess("1", Optional.empty());

@@ -21,6 +21,7 @@ final class Tier {
             Pattern.compile(".*(/docker-entrypoint|conf|certs?|ssl|(?<![a-z])logs?(?![a-z])|backup"
                     + "|init|scripts?|plugins|node_modules|user_files|/tmp|/etc(/|$)|\\.sock).*");
 
+    private static final Pattern CLAIMS = Pattern.compile("(?m)^" + Pattern.quote(Draft.CLAIMS) + "=(.+)");
     private static final Pattern TCP = Pattern.compile("mode tcp|stream ?\\{");
 
     private static final Pattern GATEWAY =
@@ -320,6 +321,9 @@ final class Tier {
 
     /** The mount with the product's data directory, or else a likely one. Empty if another volume may have data too. */
     Optional<String> data() {
+        if (!claims().isEmpty()) {
+            return claims().size() == 1 ? Optional.of(claims().get(0)) : Optional.empty();
+        }
         List<String> common = new ArrayList<>(folders(first()));
         members.forEach(member -> common.retainAll(folders(member)));
         List<String> known = find("data-from").map(List::of).orElse(words("data"));
@@ -334,6 +338,11 @@ final class Tier {
                 .anyMatch(target ->
                         mayHoldData(target) && common.stream().noneMatch(one -> (target + "/").startsWith(one + "/")));
         return common.size() == 1 && !another && !isBalancer() ? Optional.of(common.get(0)) : Optional.empty();
+    }
+
+    /** Its directories on the volume claims of Kubernetes. */
+    List<String> claims() {
+        return first().find(CLAIMS).map(line -> List.of(line.split(" ", -1))).orElse(List.of());
     }
 
     static boolean mayHoldData(String directory) {

@@ -55,7 +55,7 @@ final class Traffic {
                 .filter(socket -> !LOOPBACK.matcher(socket.group(2)).matches())
                 .filter(socket -> !socket.group(6).contains("uid:" + ProxiedNetwork.PROXY_USER))
                 .map(socket -> Integer.valueOf(socket.group(3)))
-                .filter(port -> !ProxiedNetwork.TAKEN.contains(port))
+                .filter(port -> !ProxiedNetwork.TAKEN.contains(port) && !ProxiedNetwork.SSH_IN_PODS.contains(port))
                 .forEach(own::add);
         for (Matcher socket : sockets) {
             String other = services.get(socket.group(4));

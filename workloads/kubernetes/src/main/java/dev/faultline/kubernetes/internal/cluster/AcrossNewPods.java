@@ -8,6 +8,7 @@ import dev.faultline.harness.fault.network.Loss;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.time.Await;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class AcrossNewPods implements Injection {
     private final Field field;
     private final Succession succession;
     private final PodNetwork network;
+    private final PodWatch pods;
     private final List<PodNode> nodes;
     private final Map<PodNode, String> uidsBefore;
     private final Injection injection;
@@ -46,12 +48,14 @@ final class AcrossNewPods implements Injection {
             Field field,
             Succession succession,
             PodNetwork network,
+            PodWatch pods,
             List<PodNode> nodes,
             Supplier<Injection> inject) {
         this.fault = fault;
         this.field = field;
         this.succession = succession;
         this.network = network;
+        this.pods = pods;
         this.nodes = nodes;
         awaitPods();
         this.uidsBefore = nodes.stream()
@@ -90,8 +94,26 @@ final class AcrossNewPods implements Injection {
             }
             injection.observe();
             replaced().filter(node -> !ofApi && hits(node)).forEach(this::examine);
+            if (KubernetesSource.ON_NETWORK.contains(fault.kind())) {
+                examineAddedPods();
+            }
             return this;
         });
+    }
+
+    /** The pods that an autoscaler adds are no nodes, so no rule stops their traffic. */
+    private void examineAddedPods() {
+        nodes.stream()
+                .filter(this::hits)
+                .flatMap(node -> pods.of(node.controller()).stream())
+                .filter(Readiness::isPodReady)
+                .filter(pod ->
+                        nodes.stream().noneMatch(node -> node.pod().name().equals(PodWatch.name(pod))))
+                .findFirst()
+                .ifPresent(added -> {
+                    held = false;
+                    findings.append("; the fault did NOT reach the added pod " + PodWatch.name(added));
+                });
     }
 
     /** The links of every new pod are measured anew, also those that serve only as controls. */

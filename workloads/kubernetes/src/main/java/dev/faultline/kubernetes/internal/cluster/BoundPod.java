@@ -9,9 +9,9 @@ import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Await;
-import dev.faultline.kubernetes.internal.safety.Undo;
+import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -25,8 +25,6 @@ import org.slf4j.LoggerFactory;
 
 /** One pod of the system for as long as it exists, with the tools that were added to it. */
 final class BoundPod implements AutoCloseable {
-    /** No image can have this name, so the kubelet cannot start a container that is given it. */
-    private static final String NO_IMAGE = "HELD-DOWN-BY-FAULTLINE";
 
     private static final Logger LOG = LoggerFactory.getLogger(BoundPod.class);
     private static final Duration TO_END = Duration.ofSeconds(15);
@@ -36,13 +34,14 @@ final class BoundPod implements AutoCloseable {
     private final Pod pod;
     private final String container;
     private final long createdNanos;
+    private final ImageHold image;
     private volatile @Nullable Tools network;
     private volatile @Nullable Tools disk;
     private volatile @Nullable Limited limited;
     private volatile boolean diskStalls;
     private volatile ClockOffset offset = new ClockOffset(0, 0);
     private @Nullable Incarnation incarnation;
-    private @Nullable Undo release;
+
     private boolean triedToEquip;
     private boolean equipped;
 
@@ -53,11 +52,12 @@ final class BoundPod implements AutoCloseable {
     private record Limited(String id, Tools tools) {}
 
     /** @param container the one that runs the system */
-    BoundPod(Site site, Pod pod, String container) {
+    BoundPod(Site site, Pod pod, Controller controller) {
         this.site = site;
         this.pod = pod;
-        this.container = container;
+        this.container = controller.container();
         this.createdNanos = site.pods().firstSeen(pod);
+        this.image = new ImageHold(site, pod, controller);
     }
 
     /** Adds the tools for the network, unless it has them. Those for the processes follow when they are first needed. */
@@ -81,10 +81,14 @@ final class BoundPod implements AutoCloseable {
         equipped = true;
     }
 
+    /** A container that has not started yet may be one that removes the faults of a dead run, and would remove this run's too. */
     private static boolean hasNoTools(Pod pod) {
-        return pod.getStatus().getEphemeralContainerStatuses().stream()
-                .noneMatch(status -> status.getName().startsWith(Tools.PREFIX)
-                        && status.getState().getRunning() != null);
+        return pod.getSpec().getEphemeralContainers().stream()
+                .map(EphemeralContainer::getName)
+                .filter(name -> name.startsWith(Tools.PREFIX) && !PodWatch.lacksImage(pod, name))
+                .allMatch(name -> PodWatch.status(pod, name)
+                        .map(status -> status.getState().getTerminated())
+                        .isPresent());
     }
 
     String name() {
@@ -202,14 +206,14 @@ final class BoundPod implements AutoCloseable {
      */
     private Shell.Result stop() {
         String id = runningId().orElse("");
-        recordRelease();
-        Undo.image(pod, container, NO_IMAGE).apply(site.client());
+        image.prepare();
+        image.hold();
         Duration limit =
                 TO_END.plusSeconds(Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L));
         if (awaitEnd(id, limit)) {
             return new Shell.Result(0, "", "");
         }
-        release();
+        image.release();
         return new Shell.Result(1, "", "the container of " + name() + " did not end within " + Excerpts.seconds(limit));
     }
 
@@ -217,13 +221,13 @@ final class BoundPod implements AutoCloseable {
     private synchronized Shell.Result kill(String pid) {
         String id = runningId().orElse("");
         Shell shell = shell();
-        recordRelease();
+        image.prepare();
         if (diskStalls) {
             shell.exec("timeout", "1", "faultline-signal", "STOP", pid);
         } else {
             shell.exec("faultline-signal", "STOP", pid).orThrow();
         }
-        Undo.image(pod, container, NO_IMAGE).apply(site.client());
+        image.hold();
         try {
             shell.exec("faultline-signal", "KILL", pid);
         } catch (ShellException e) {
@@ -297,7 +301,7 @@ final class BoundPod implements AutoCloseable {
         try {
             disk = Tools.forDisk(site, pod, volume);
         } finally {
-            release();
+            image.release();
         }
     }
 
@@ -311,43 +315,16 @@ final class BoundPod implements AutoCloseable {
         return Optional.ofNullable(disk).map(Tools::shell);
     }
 
-    private synchronized void recordRelease() {
-        Pod now = now().orElseThrow(() -> new IllegalStateException("the pod " + name() + " is gone"));
-        Undo undo = Undo.image(now, container, respelled(now, container));
-        site.watchdog().record(undo);
-        release = undo;
+    ImageHold image() {
+        return image;
     }
 
-    /**
-     * Another name for the image that the container runs. The kubelet delays repeated restarts by up to minutes, but counts them for
-     * each name separately, and beside a digest the tag means nothing. Without a known digest, the name stays as it is.
-     */
-    static String respelled(Pod pod, String container) {
-        ContainerStatus status = PodWatch.status(pod, container).orElseThrow();
-        String id = status.getImageID().replaceFirst(".*://", "");
-        return id.contains("@")
-                ? id.replace("@", ":faultline-" + (status.getRestartCount() + 1) + "@")
-                : pod.getSpec().getContainers().stream()
-                        .filter(each -> each.getName().equals(container))
-                        .findFirst()
-                        .orElseThrow()
-                        .getImage();
-    }
-
-    /** Lets the kubelet start the container again, if a signal holds it down. */
-    synchronized void release() {
-        if (release != null) {
-            site.watchdog().undo(release);
-            release = null;
-        }
-    }
-
-    /** As {@link #release}, and spares a container that has exited by itself the kubelet's back-off. */
+    /** Lets the kubelet start the container again. This spares one that has exited by itself the kubelet's back-off. */
     synchronized void start() {
-        if (release == null && now().isPresent() && runningId().isEmpty()) {
-            recordRelease();
+        if (!image.isHeld() && now().isPresent() && runningId().isEmpty()) {
+            image.prepare();
         }
-        release();
+        image.release();
     }
 
     private void closeIncarnation() {
@@ -362,6 +339,7 @@ final class BoundPod implements AutoCloseable {
     public synchronized void close() {
         Tools mounted = disk;
         try (mounted) {
+            image.follow();
             closeLimits();
             closeIncarnation();
         } finally {

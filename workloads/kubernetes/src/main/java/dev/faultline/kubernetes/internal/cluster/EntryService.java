@@ -14,7 +14,7 @@ import java.util.Optional;
 final class EntryService {
     private EntryService() {}
 
-    /** Routes the client port of each node that the Service selects through it. */
+    /** Routes the client ports of all nodes of a workload through the Service, even if that selects only their primary. */
     static void route(Site site, String name, List<PodNode> nodes) {
         Service service = site.client().services().withName(name).get();
         if (service == null || !ServiceAddress.hasAddress(service)) {
@@ -28,7 +28,10 @@ final class EntryService {
         int routed = 0;
         for (PodNode node : nodes) {
             Pod pod = node.pod().now().orElseThrow();
-            Optional<Integer> port = node.node().clientPort().filter(any -> ServiceAddress.selects(service, pod));
+            Optional<Integer> port = node.node()
+                    .clientPort()
+                    .filter(any -> site.pods().of(node.controller()).stream()
+                            .anyMatch(sibling -> ServiceAddress.selects(service, sibling)));
             Optional<ServicePort> exposed = service.getSpec().getPorts().stream()
                     .filter(each -> port.isPresent() && leadsTo(each.getTargetPort(), pod, port.get()))
                     .findFirst();
@@ -48,11 +51,9 @@ final class EntryService {
     /** The load writes data, so it must not reach a workload that the user has not named. A pod that has ended gets no traffic. */
     static void requireOnlyPodsOf(List<Controller> controllers, Service service, List<Pod> pods) {
         for (Pod pod : pods) {
-            String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
             if (ServiceAddress.selects(service, pod)
-                    && !"Succeeded".equals(phase)
-                    && !"Failed".equals(phase)
-                    && controllers.stream().noneMatch(controller -> PodWatch.belongs(pod, controller))) {
+                    && !PodWatch.hasEnded(pod)
+                    && controllers.stream().noneMatch(controller -> controller.owns(pod))) {
                 throw new RejectedInputException(
                         "service: " + service.getMetadata().getName() + " also selects the pod " + PodWatch.name(pod)
                                 + ", which is not a node of the test; add its workload to --system, or use another Service");

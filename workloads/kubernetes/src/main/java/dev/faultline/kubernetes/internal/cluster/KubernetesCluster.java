@@ -1,16 +1,16 @@
 package dev.faultline.kubernetes.internal.cluster;
 
+import dev.faultline.compose.ForeignServices;
 import dev.faultline.harness.cluster.AllAtOnce;
-import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
-import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
@@ -30,18 +30,17 @@ import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
 import dev.faultline.kubernetes.internal.safety.Guarded;
-import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,17 +48,21 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /** The pods of a run. Kubernetes creates their containers, so starting one only ends a fault that holds it down. */
-final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedProcesses, InjectsFaults, TellsEvents {
-    private static final Logger LOG = LoggerFactory.getLogger(KubernetesCluster.class);
+final class KubernetesCluster
+        implements PodCluster,
+                OutlivesRun,
+                Guarded,
+                Guests,
+                ManagedProcesses,
+                InjectsFaults,
+                TellsEvents,
+                ForeignServices.Labelled {
+
     private static final Duration LOGS_APART = Duration.ofMillis(250);
 
     private final Site site;
@@ -68,48 +71,41 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     private final Succession succession;
     private final ClusterEvents events;
     private final PodDisks disks;
+    private final Autoscaling autoscaling;
 
-    /**
-     * Deploys the system or attaches to it, and returns when its pods are ready. If that fails, nothing is left behind.
-     *
-     * @param tools whether containers of tools may be added to the pods
-     * @param disks whether the pods get disks that can fail
-     */
-    static Cluster start(
-            RunNamespace namespace, Subject subject, ManifestGuard guard, boolean tools, boolean disks, Ports ports) {
-        try {
-            Watchdog watchdog = namespace.open();
-            PodWatch pods = namespace.keep(new PodWatch(namespace));
-            if (!namespace.attached()) {
-                namespace.deploy(subject.manifests().apply(namespace.name()), guard);
-            }
-            Site site = new Site(namespace, pods, new Relay(namespace, pods, watchdog.owner()), watchdog);
-            return new KubernetesCluster(site, subject, tools, disks, ports);
-        } catch (RuntimeException e) {
-            try (namespace) {
-                throw e instanceof KubernetesClientException refusal
-                        ? new ProviderException("the Kubernetes API failed: " + RunNamespace.reason(refusal), e)
-                        : e;
-            }
-        }
+    /** Whether containers of tools are added to the pods. */
+    enum WithTools {
+        NO,
+        /** They take the resource samples, but an autoscaler would count their CPU time as the system's. */
+        UNLESS_AUTOSCALED,
+        YES
     }
 
-    private KubernetesCluster(Site site, Subject subject, boolean tools, boolean failingDisks, Ports ports) {
+    /**
+     * @param pods one that is ready for each member
+     * @param failingDisks whether the pods get disks that can fail
+     */
+    KubernetesCluster(
+            Site site, Subject subject, List<Pod> pods, WithTools withTools, boolean failingDisks, Ports ports) {
         this.site = site;
-        Placement placement = new Placement(site.pods(), subject);
-        List<Pod> pods = placement.awaitReady();
+        this.autoscaling = new Autoscaling(site, subject);
+        boolean tools =
+                withTools == WithTools.YES || (withTools == WithTools.UNLESS_AUTOSCALED && !autoscaling.exists());
+        ForeignServices settings = subject.login().apply(site.namespace()::secret);
         site.namespace().keep(() -> AllAtOnce.each(nodes, PodNode::close));
         for (Topology.Member member : subject.members()) {
-            nodes.add(new PodNode(site, member, subject.controllerOf(member), pods.get(nodes.size())));
+            Pod pod = pods.get(nodes.size());
+            nodes.add(new PodNode(site, member, subject.controllerOf(member).of(pod), pod, settings));
         }
         subject.service().ifPresent(service -> EntryService.route(site, service, nodes));
         EarlierData data = new EarlierData(client(), namespace(), subject);
         if (attached()) {
             data.remove(nodes);
         }
-        repeat(LOGS_APART, this::followLogs);
+        repeatForEach(PodNode::refreshLog);
+        repeatForEach(node -> node.pod().image().follow());
         this.events = site.namespace()
-                .keep(new ClusterEvents(site.client(), subject.controllers().keySet(), site.clock()));
+                .keep(new ClusterEvents(site.client(), event -> site.pods().concerns(subject, event), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
         this.disks = new PodDisks(site, subject);
         if (failingDisks) {
@@ -119,26 +115,25 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
         if (attached()) {
             data.mark();
         }
-        this.succession = new Succession(site, placement, nodes, network);
-        repeat(Succession.PACE, succession::catchUp);
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // the tasks catch their failures
-    private void repeat(Duration pause, Runnable task) {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        site.namespace().keep(timer::shutdownNow);
-        timer.scheduleWithFixedDelay(task, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void followLogs() {
-        try {
-            AllAtOnce.inTurn(nodes, node -> {
-                node.refreshLog();
-                return node;
-            });
-        } catch (RuntimeException e) {
-            LOG.debug("a container's log cannot be followed yet", e);
+        this.succession = new Succession(site, new Placement(site.pods(), subject), nodes, network);
+        site.namespace().repeat(Succession.PACE, succession::catchUp);
+        if (autoscaling.exists()) {
+            autoscaling.count();
+            site.namespace().repeat(Autoscaling.PACE, autoscaling::count);
+            if (!attached()) {
+                site.namespace().repeat(Autoscaling.PACE, () -> autoscaling.protect(nodes));
+            }
         }
+    }
+
+    private void repeatForEach(Consumer<PodNode> task) {
+        site.namespace()
+                .repeat(
+                        LOGS_APART,
+                        () -> AllAtOnce.inTurn(nodes, node -> {
+                            task.accept(node);
+                            return node;
+                        }));
     }
 
     private PodNode of(String name) {
@@ -206,8 +201,16 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
     @Override
     public Injection inject(Fault fault, Field field) {
         watchdog().requireWatching();
-        return succession.during(
-                () -> new AcrossNewPods(fault, field, succession, network, nodes, () -> withDisks(fault, field)));
+        nodes.stream()
+                .filter(node -> attached() && node.hasOtherImage())
+                .findFirst()
+                .ifPresent(node -> {
+                    throw new IllegalStateException(
+                            node
+                                    + " runs another image than before, so its tag has moved and the run injects no more faults");
+                });
+        return succession.during(() -> new AcrossNewPods(
+                fault, field, succession, network, site.pods(), nodes, () -> withDisks(fault, field)));
     }
 
     private Injection withDisks(Fault fault, Field field) {
@@ -227,7 +230,18 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public List<NodeEvent> events(long originNanos) {
-        return events.since(originNanos);
+        return Stream.concat(autoscaling.events(originNanos).stream(), events.since(originNanos).stream())
+                .sorted(Comparator.comparingLong(NodeEvent::time))
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> labels(Node node) {
+        return of(node.name())
+                .serving()
+                .filter(pod -> !pod.isMarkedForDeletion())
+                .map(pod -> pod.getMetadata().getLabels())
+                .orElse(Map.of());
     }
 
     private Injection withClockMargin(Fault fault, Field field) {
@@ -313,7 +327,12 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public String standing() {
-        return "ready in the namespace " + namespace();
+        String renamed = nodes.stream()
+                .filter(node -> node.controller().kind() == Controller.Kind.PODS
+                        && !node.toString().equals(node.pod().name()))
+                .map(node -> "; " + node + " is the pod " + node.pod().name())
+                .collect(Collectors.joining());
+        return "ready in the namespace " + namespace() + renamed;
     }
 
     @Override
@@ -361,6 +380,10 @@ final class KubernetesCluster implements PodCluster, Guarded, Guests, ManagedPro
 
     @Override
     public void close() {
+        site.diagnostics()
+                .storeLogs((pod, container) -> nodes.stream()
+                        .anyMatch(node -> node.pod().name().equals(PodWatch.name(pod))
+                                && node.controller().container().equals(container)));
         site.namespace().close();
     }
 

@@ -6,18 +6,23 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.cluster.internal.StoresDiagnostics;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.Contexts;
 import dev.faultline.kubernetes.internal.safety.DryRun;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Preflight;
+import dev.faultline.kubernetes.internal.safety.ServerValidation;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +65,11 @@ public final class KubernetesSource implements ProviderSource {
             "connection/reset-client",
             "connection/half-open-client");
 
-    private final KubernetesClient client;
+    /** The kinds that read or change the pods' controller. */
+    private static final List<String> NEED_TEMPLATE =
+            List.of(ApiFaults.SCALE, ApiFaults.RESTART, ApiFaults.UPGRADE, ApiFaults.DRAIN, ApiFaults.DISK);
+
+    private final Optional<KubernetesClient> cluster;
     private final ClusterChoice choice;
     private final List<String> allowed;
     private final Subject subject;
@@ -68,9 +78,12 @@ public final class KubernetesSource implements ProviderSource {
     /** Every kind of fault that a test has asked {@link #lacking} about, as each test does for its own before it runs. */
     private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-    /** @param allowed what the manifests may have beyond the run's namespace, as {@link ManifestGuard} names it */
-    public KubernetesSource(KubernetesClient client, ClusterChoice choice, List<String> allowed, Subject subject) {
-        this.client = client;
+    /**
+     * @param cluster empty if the user has named none, which only a dry run allows
+     * @param allowed what the manifests may have beyond the run's namespace, as {@link ManifestGuard} names it */
+    public KubernetesSource(
+            Optional<KubernetesClient> cluster, ClusterChoice choice, List<String> allowed, Subject subject) {
+        this.cluster = cluster;
         this.choice = choice;
         this.allowed = List.copyOf(allowed);
         this.subject = subject;
@@ -90,7 +103,11 @@ public final class KubernetesSource implements ProviderSource {
     }
 
     public List<HasMetadata> manifests() {
-        return subject.manifests().apply(choice.namespace().orElse(Subject.SOME_NAMESPACE));
+        return subject.installation().objects().apply(choice.namespace().orElse(Subject.SOME_NAMESPACE));
+    }
+
+    private KubernetesClient client() {
+        return cluster.orElseThrow(Contexts::missing);
     }
 
     @Override
@@ -133,13 +150,22 @@ public final class KubernetesSource implements ProviderSource {
     public List<String> describeRun(Function<Map<String, String>, List<String>> faults) {
         Preflight found = examine(false);
         List<String> kinds = faults.apply(lacking(found));
-        List<String> steps =
-                new ArrayList<>(DryRun.steps(choice, manifests(), found.allowsTools() && !areOnlyOfApi(kinds), kinds));
+        boolean chart = subject.installation().chart();
+        List<String> steps = new ArrayList<>(
+                DryRun.steps(choice, manifests(), chart, found.allowsTools() && !areOnlyOfApi(kinds), kinds));
         choice.namespace()
                 .ifPresent(namespace ->
-                        steps.addAll(1 + manifests().size(), new EarlierData(client, namespace, subject).steps()));
+                        steps.addAll(1 + manifests().size(), new EarlierData(client(), namespace, subject).steps()));
         steps.replaceAll(step -> "  - " + step);
-        steps.add(0, "In the context " + choice.context().orElse("") + ", Faultline would:");
+        steps.add(
+                0, choice.context().map(name -> "In the context " + name + ", ").orElse("") + "Faultline would:");
+        if (cluster.isEmpty()) {
+            steps.add("Without --context, no API server has checked the objects or your permissions.");
+        } else if (choice.namespace().isEmpty()) {
+            List<String> unchecked = ServerValidation.check(client(), manifests(), Subject.SOME_NAMESPACE, chart);
+            steps.add("The API server accepts the objects"
+                    + (unchecked.isEmpty() ? "." : ", but could not check " + String.join(", ", unchecked) + "."));
+        }
         return steps;
     }
 
@@ -158,6 +184,13 @@ public final class KubernetesSource implements ProviderSource {
                 lacking.put("slow", reason);
             }
         }
+        subject.ofNodes().stream()
+                .filter(controller -> controller.kind() == Controller.Kind.PODS)
+                .findFirst()
+                .ifPresent(selected -> NEED_TEMPLATE.forEach(kind -> lacking.put(
+                        kind,
+                        "it needs a StatefulSet or Deployment, and the setting pods chooses those of " + selected.name()
+                                + "; use pod-delete")));
         subject.data().obstacle().ifPresent(reason -> lacking.put(ApiFaults.DISK, reason));
         lacking.putAll(found.require().lacking());
         lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
@@ -174,10 +207,12 @@ public final class KubernetesSource implements ProviderSource {
     private Preflight examine(boolean thorough) {
         List<HasMetadata> manifests = manifests();
         if (choice.namespace().isPresent()) {
-            return Preflight.toAttach(client, choice.namespace().get(), manifests, choice.toolsImage());
+            return Preflight.toAttach(client(), choice.namespace().get(), manifests, choice.toolsImage());
         }
-        ManifestGuard.of(client, allowed).check(manifests, Subject.SOME_NAMESPACE);
-        return Preflight.toDeploy(client, manifests, choice.toolsImage(), thorough, Clock.system());
+        ManifestGuard.of(cluster, allowed, manifests).check(manifests, Subject.SOME_NAMESPACE);
+        return cluster.isEmpty() && !thorough
+                ? Preflight.offline(manifests)
+                : Preflight.toDeploy(client(), manifests, choice.toolsImage(), thorough, Clock.system());
     }
 
     @Override
@@ -185,52 +220,66 @@ public final class KubernetesSource implements ProviderSource {
         Clock clock = Clock.system();
         boolean tools = preflight().require().allowsTools();
         long began = clock.nanos();
-        List<String> swept = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client, clock);
+        List<String> swept = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client(), clock);
         if (!swept.isEmpty()) {
-            LocalCluster.of(client).ifPresent(LocalKubernetes::repair); // The dead run may have left a node failed.
+            LocalCluster.of(client()).ifPresent(LocalKubernetes::repair); // The dead run may have left a node failed.
             steps.step(
                     "swept",
                     "leftovers of an aborted run: " + String.join(" ", swept),
                     (clock.nanos() - began) / 1_000_000);
         }
-        return provider(tools, false, clock);
+        return new Pods(tools, false, Diagnostics.Output.NONE);
     }
 
-    private Provider provider(boolean tools, boolean disks, Clock clock) {
-        return new Provider() {
-            @Override
-            public Provider withFailingDisks() {
-                return provider(tools, true, clock);
-            }
+    /** Creates the cluster of each run. */
+    private final class Pods implements Provider, StoresDiagnostics {
+        private final boolean allowsTools;
+        private final boolean disks;
+        private final Diagnostics.Output output;
 
-            @Override
-            public String name() {
-                return NAME;
-            }
+        Pods(boolean allowsTools, boolean disks, Diagnostics.Output output) {
+            this.allowsTools = allowsTools;
+            this.disks = disks;
+            this.output = output;
+        }
 
-            @Override
-            public boolean injects(String kind) {
-                return KubernetesSource.this.injects(kind);
-            }
+        @Override
+        public Provider withFailingDisks() {
+            return new Pods(allowsTools, true, output);
+        }
 
-            @Override
-            public void requireAddresses(String system) {
-                throw new ProviderException(
-                        "--system: the clients of " + system
-                                + " connect to the addresses that its nodes advertise, and on Kubernetes they can reach pods only through a relay",
-                        null);
-            }
+        @Override
+        public Provider storingIn(Path folder, Consumer<String> notes) {
+            return new Pods(allowsTools, disks, new Diagnostics.Output(Optional.of(folder), notes));
+        }
 
-            @Override
-            public Cluster provide(String run, int nodes, Ports ports) {
-                return KubernetesCluster.start(
-                        new RunNamespace(client, choice, run, clock),
-                        subject,
-                        ManifestGuard.of(client, allowed),
-                        tools && !areOnlyOfApi(wanted),
-                        disks,
-                        ports);
-            }
-        };
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public boolean injects(String kind) {
+            return KubernetesSource.this.injects(kind);
+        }
+
+        @Override
+        public void requireAddresses(String system) {
+            throw new ProviderException(
+                    "--system: the clients of " + system
+                            + " connect to the addresses that its nodes advertise, and on Kubernetes they can reach pods only through a relay",
+                    null);
+        }
+
+        @Override
+        public Cluster provide(String run, int nodes, Ports ports) {
+            KubernetesCluster.WithTools tools = !allowsTools || areOnlyOfApi(wanted)
+                    ? KubernetesCluster.WithTools.NO
+                    : wanted.isEmpty()
+                            ? KubernetesCluster.WithTools.UNLESS_AUTOSCALED
+                            : KubernetesCluster.WithTools.YES;
+            return new ClusterStart(new RunNamespace(client(), choice, run, Clock.system()), subject, allowed, output)
+                    .start((site, pods) -> new KubernetesCluster(site, subject, pods, tools, disks, ports));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.kubernetes.internal.cluster;
 
+import dev.faultline.compose.ForeignServices;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
@@ -7,6 +8,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.Images;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
@@ -32,19 +34,21 @@ final class PodNode implements AutoCloseable {
     private final Map<Integer, Tunnel> tunnels = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> throughService = new ConcurrentHashMap<>();
     private final Node node;
+    private final Pod first;
     private volatile BoundPod bound;
 
-    PodNode(Site site, Topology.Member member, Controller controller, Pod pod) {
+    PodNode(Site site, Topology.Member member, Controller controller, Pod pod, ForeignServices settings) {
         this.site = site;
         this.member = member;
+        this.first = pod;
         this.controller = controller;
-        this.bound = new BoundPod(site, pod, controller.container());
+        this.bound = new BoundPod(site, pod, controller);
         this.log = new ContainerLog(site.client(), controller.container());
         this.node = new Node(
                 member.node(),
                 bound.address(),
                 new PodShell(() -> bound.shell(), () -> bound.endsWhileLimited()),
-                this::entrance,
+                new PodWay(this::entrance, settings),
                 member);
         log.record(pod, !site.namespace().attached());
     }
@@ -83,7 +87,7 @@ final class PodNode implements AutoCloseable {
 
     void bind(Pod successor) {
         BoundPod old = bound;
-        bound = new BoundPod(site, successor, controller.container());
+        bound = new BoundPod(site, successor, controller);
         old.close();
     }
 
@@ -104,9 +108,16 @@ final class PodNode implements AutoCloseable {
                         .map(address -> InetSocketAddress.createUnresolved(address, port)));
     }
 
-    /** Like the cluster's DNS, clients follow a StatefulSet's pod to its successor without waiting for the node to be bound to it. */
-    private Optional<Pod> serving() {
-        return controller.kind() == Controller.Kind.STATEFULSET ? site.pods().named(member.name()) : bound.now();
+    /** Like the cluster's DNS, clients follow a pod to a successor of its name without waiting for the node to be bound to it. */
+    Optional<Pod> serving() {
+        return site.pods().named(bound.name());
+    }
+
+    /** Whether it runs another image than at the start of the run. */
+    boolean hasOtherImage() {
+        return bound.now()
+                .filter(now -> Images.differ(first, now, controller.container()))
+                .isPresent();
     }
 
     /** Follows the log of a container that has started since the last call. */

@@ -6,6 +6,7 @@ import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -73,23 +74,20 @@ final class PodWatch implements AutoCloseable {
                         found.getMetadata().getUid().equals(pod.getMetadata().getUid()));
     }
 
-    /** The controller's pods that are not being deleted, the oldest first. */
+    /** The controller's pods that have not ended and are not being deleted, the oldest first. */
     List<Pod> of(Controller controller) {
         return all().stream()
-                .filter(pod -> belongs(pod, controller) && pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> controller.owns(pod) && !pod.isMarkedForDeletion() && !hasEnded(pod))
                 .sorted(Comparator.comparing((Pod pod) -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(PodWatch::name))
                 .toList();
     }
 
-    /** A Deployment names each of its ReplicaSets after itself and the hash of the pod template. */
-    static boolean belongs(Pod pod, Controller controller) {
-        boolean stateful = controller.kind() == Controller.Kind.STATEFULSET;
-        String kind = stateful ? "StatefulSet" : "ReplicaSet";
-        String name = controller.name()
-                + (stateful ? "" : "-" + pod.getMetadata().getLabels().get("pod-template-hash"));
-        return pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> kind.equals(owner.getKind()) && name.equals(owner.getName()));
+    /** Whether an event is about one of the system's workloads or pods. */
+    boolean concerns(Subject subject, Event event) {
+        String name = String.valueOf(event.getInvolvedObject().getName());
+        return subject.controllers().keySet().stream().anyMatch(workload -> (name + "-").startsWith(workload + "-"))
+                || named(name).filter(subject::owns).isPresent();
     }
 
     /**
@@ -105,6 +103,12 @@ final class PodWatch implements AutoCloseable {
                 PACE,
                 () -> found.updateAndGet(none -> look.get()).isPresent());
         return Objects.requireNonNull(found.get()).orElseThrow(() -> new ProviderException(failure.get(), null));
+    }
+
+    static boolean hasEnded(Pod pod) {
+        return pod.getStatus() != null
+                && List.of("Succeeded", "Failed")
+                        .contains(String.valueOf(pod.getStatus().getPhase()));
     }
 
     static String name(Pod pod) {

@@ -1,11 +1,11 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
-import dev.faultline.kubernetes.internal.pods.LocalCluster;
+import dev.faultline.kubernetes.internal.pods.OwnPods;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,11 +24,10 @@ import java.util.function.Supplier;
  * loopback interface, where no fault would reach them.
  */
 final class Relay {
-    static final int SSH_PORT = 7422;
-    static final Map<String, String> LABELS = Map.of("faultline.dev/role", "relay");
+    static final int SSH_PORT = ProxiedNetwork.SSH_IN_PODS.get(0);
+    static final Map<String, String> LABELS = Map.of(OwnPods.ROLE, OwnPods.RELAY);
 
-    private static final String CONTAINER = "relay";
-    private static final long USER = 47_475;
+    private static final String CONTAINER = OwnPods.RELAY;
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
     private final RunNamespace namespace;
@@ -37,13 +37,14 @@ final class Relay {
     private final SshShell load;
 
     /** Starts the pod, which Pod Security allows at every level. */
-    Relay(RunNamespace namespace, PodWatch pods, OwnerReference owner) {
+    Relay(RunNamespace namespace, PodWatch pods, OwnerReference owner, List<String> pullSecrets) {
         this.namespace = namespace;
-        Pod pod = namespace.client().resource(pod(owner)).create();
+        Pod pod = namespace.client().resource(pod(owner, pullSecrets)).create();
         PodResource resource = namespace.client().pods().withName(PodWatch.name(pod));
         namespace.keep(() -> resource.withGracePeriod(0).delete());
         pods.await(TO_ANSWER, () -> pods.now(pod), () -> "the API server does not list the relay pod");
-        String hostKey = ToolsScript.awaitHostKey(namespace, pods, pod, CONTAINER);
+        String hostKey =
+                ToolsScript.awaitServer(namespace, pods, pod, CONTAINER).hostKey();
         address = pods.await(
                 TO_ANSWER,
                 () -> pods.now(pod).map(now -> now.getStatus().getPodIP()),
@@ -55,23 +56,9 @@ final class Relay {
         load = namespace.keep(login(CONTAINER, forwarded, CONTAINER, hostKey));
     }
 
-    private Pod pod(OwnerReference owner) {
-        Container container = new ContainerBuilder()
-                .withName(CONTAINER)
-                .withImage(namespace.choice().toolsImage())
-                .withImagePullPolicy("IfNotPresent")
-                .withCommand(ToolsScript.command("relay", SSH_PORT, identity))
-                .withNewSecurityContext()
-                .withRunAsUser(USER)
-                .withRunAsNonRoot(true)
-                .withAllowPrivilegeEscalation(false)
-                .withNewCapabilities()
-                .withDrop("ALL")
-                .endCapabilities()
-                .withNewSeccompProfile()
-                .withType("RuntimeDefault")
-                .endSeccompProfile()
-                .endSecurityContext()
+    private Pod pod(OwnerReference owner, List<String> pullSecrets) {
+        Container container = OwnPods.container(CONTAINER, namespace.choice().toolsImage())
+                .withCommand(ToolsScript.command("relay", List.of(SSH_PORT), identity, List.of()))
                 .build();
         return new PodBuilder()
                 .withNewMetadata()
@@ -79,13 +66,10 @@ final class Relay {
                 .withLabels(LABELS)
                 .withOwnerReferences(owner)
                 .endMetadata()
-                .withNewSpec()
-                .withNodeName(LocalCluster.safeNode(namespace.client()))
-                .withContainers(container)
-                .withRestartPolicy("Never")
-                .withAutomountServiceAccountToken(false)
-                .withTerminationGracePeriodSeconds(1L)
-                .endSpec()
+                .withSpec(OwnPods.spec(namespace.client(), container, pullSecrets)
+                        .withRestartPolicy("Never")
+                        .withAutomountServiceAccountToken(false)
+                        .build())
                 .build();
     }
 

@@ -5,24 +5,34 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
+import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.SecretMasks;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
-import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The namespace of one run, with all that the run has opened or created. Closing it takes those back, the latest first. */
 final class RunNamespace implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RunNamespace.class);
     private static final Duration TO_END = Duration.ofSeconds(30);
     private static final Duration PACE = Duration.ofMillis(100);
 
@@ -70,8 +80,28 @@ final class RunNamespace implements AutoCloseable {
         return resource;
     }
 
-    /** Creates the namespace, unless the run attaches to one, and starts the watchdog in it. */
-    Watchdog open() {
+    /** Repeats a task, whether it fails or not, until the namespace is closed or the returned action is run. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the failures are caught
+    Runnable repeat(Duration pause, Runnable task) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        keep(timer::shutdownNow);
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.debug("a periodic task has failed, and is tried again", e);
+            }
+        };
+        timer.scheduleWithFixedDelay(guarded, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+        return timer::shutdownNow;
+    }
+
+    KubernetesClient anywhere() {
+        return anywhere;
+    }
+
+    /** Creates the namespace, unless the run attaches to one. */
+    void open() {
         if (!attached()) {
             anywhere.resource(new NamespaceBuilder()
                             .withNewMetadata()
@@ -82,41 +112,22 @@ final class RunNamespace implements AutoCloseable {
                     .create();
             keep(this::remove);
         }
-        return keep(Watchdog.start(anywhere, name, run, choice.toolsImage(), clock));
     }
 
-    /** Creates the objects, in their order. */
-    void deploy(List<HasMetadata> objects, ManifestGuard guard) {
-        guard.check(objects, name);
-        for (HasMetadata object : objects) {
-            try {
-                if (guard.isBeyond(object, name)) {
-                    createOutside(object);
-                } else {
-                    client().resource(object).create();
-                }
-            } catch (KubernetesClientException e) {
-                String message = "--system: the cluster refuses " + object.getKind() + " "
-                        + object.getMetadata().getName() + ": " + reason(e);
-                throw e.getCode() / 100 == 4 ? new RejectedInputException(message) : new ProviderException(message, e);
-            }
-        }
+    Watchdog startWatchdog(List<String> pullSecrets, Consumer<OwnerReference> prepare) {
+        return keep(Watchdog.start(anywhere, name, run, choice.toolsImage(), pullSecrets, prepare, clock));
     }
 
-    /** The run's namespace owns the object, so Kubernetes removes it with that namespace even if this process is killed. */
-    private void createOutside(HasMetadata object) {
-        Leftovers.awaitRemoval(anywhere, object, clock);
-        object.addOwnerReference(anywhere.namespaces().withName(name).require());
-        HasMetadata created = anywhere.resource(object).create();
-        keep(() -> anywhere.resource(created).delete());
-    }
-
-    /** What the API server said, in one line. */
-    static String reason(KubernetesClientException failure) {
-        return Excerpts.line(String.valueOf(
-                failure.getStatus() == null
-                        ? failure.getMessage()
-                        : failure.getStatus().getMessage()));
+    /** The values of one of its Secrets. */
+    Map<String, String> secret(String secret) {
+        Secret found = Api.ifAllowed(() ->
+                        Optional.ofNullable(client().secrets().withName(secret).get()))
+                .orElseThrow(() -> new RejectedInputException("secret: your user may not get the Secret " + secret
+                        + "; grant the role that doctor --role prints"))
+                .orElseThrow(
+                        () -> new RejectedInputException("secret: the namespace " + name + " has no Secret " + secret));
+        SecretMasks.add(List.of(found));
+        return SecretMasks.values(found);
     }
 
     /** Returns when the pods are gone. Kubernetes removes the rest some seconds later. */

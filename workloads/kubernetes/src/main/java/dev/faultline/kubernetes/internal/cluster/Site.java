@@ -5,7 +5,7 @@ import dev.faultline.kubernetes.internal.safety.Watchdog;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** What all nodes of a run have in common. */
-record Site(RunNamespace namespace, PodWatch pods, Relay relay, Watchdog watchdog) {
+record Site(RunNamespace namespace, PodWatch pods, Relay relay, Watchdog watchdog, Diagnostics diagnostics) {
 
     KubernetesClient client() {
         return namespace.client();

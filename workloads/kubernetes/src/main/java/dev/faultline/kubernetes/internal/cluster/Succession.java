@@ -51,8 +51,7 @@ final class Succession {
                         () -> "these pods still exist after " + Excerpts.seconds(timeout) + ": "
                                 + String.join(" ", lingering.get()));
         Set<String> taken = nodes.stream().map(node -> node.pod().uid()).collect(Collectors.toSet());
-        List<Pod> successors =
-                placement.awaitSuccessors(moved.stream().map(PodNode::member).toList(), taken, timeout);
+        List<Pod> successors = placement.awaitSuccessors(moved, taken, timeout);
         for (int i = 0; i < moved.size(); i++) {
             moved.get(i).bind(successors.get(i));
         }

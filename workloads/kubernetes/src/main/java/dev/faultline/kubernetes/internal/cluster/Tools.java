@@ -2,30 +2,34 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.proxy.SharedHost;
 import dev.faultline.harness.cluster.ssh.SshShell;
 import dev.faultline.harness.internal.Daemons;
-import io.fabric8.kubernetes.api.model.EphemeralContainer;
+import dev.faultline.harness.time.Await;
+import dev.faultline.kubernetes.internal.pods.OwnPods;
+import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.safety.Undo;
 import io.fabric8.kubernetes.api.model.EphemeralContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.client.dsl.PodResource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An ephemeral container of the tools image in a pod of the system, and the root shell in it. The container removes its faults and
- * exits when the heartbeats stop.
+ * exits when the heartbeats stop. If it is killed in a pod that outlives the run, a second container removes them: this class adds
+ * that one, or the watchdog does.
  */
 final class Tools implements AutoCloseable {
     static final String PREFIX = "faultline-";
@@ -46,33 +51,42 @@ final class Tools implements AutoCloseable {
     /** The store of {@code faultline-disk}, whose directory {@code volatile} holds the latest state of the files. */
     private static final String STORE = "/var/lib/faultline-disk";
 
+    private static final String UNDO = "-undo";
+    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration STATUS_LAG = Duration.ofSeconds(2);
     private static final Duration BEAT = Duration.ofSeconds(5);
     private static final Duration TO_END = Duration.ofSeconds(20);
-
-    /** The containers of one pod share its ports, and an ended one may still hold its own for a moment. */
-    private static final int PORTS = 32;
 
     private final Site site;
     private final Pod pod;
     private final String name;
     private final SshShell shell;
+    private final BooleanSupplier mayHaveFaults;
+    private @Nullable Undo cleanUp;
     private final ScheduledExecutorService heart =
             Executors.newSingleThreadScheduledExecutor(task -> Daemons.create("faultline-heartbeat", task));
 
     /** One that holds the firewall rules, the proxy and the probe. It lives as long as the pod. */
     static Tools forNetwork(Site site, Pod pod, Ports ports) {
         String numbers = SharedHost.systems(ports).stream().map(String::valueOf).collect(Collectors.joining(" "));
-        return new Tools(site, pod, "network", null, with("NET_ADMIN"), List.of(), numbers.isEmpty() ? "0" : numbers);
+        return new Tools(
+                site,
+                pod,
+                "network",
+                null,
+                OwnPods.rootWith("NET_ADMIN", "NET_RAW"),
+                List.of(),
+                numbers.isEmpty() ? "0" : numbers);
     }
 
     /** One that sees the processes of a container, and ends with it. */
     static Tools forProcesses(Site site, Pod pod, String container, String id) {
-        return new Tools(site, pod, "process", container, with("SYS_PTRACE"), List.of(), id);
+        return new Tools(site, pod, "process", container, OwnPods.rootWith("SYS_PTRACE"), List.of(), id);
     }
 
     /** As {@link #forProcesses}, and it may change the limits of that container's cgroup. It restores them when it exits. */
     static Tools forLimits(Site site, Pod pod, String container, String id) {
-        return new Tools(site, pod, "limits", container, root().withPrivileged(true), List.of(), id);
+        return new Tools(site, pod, "limits", container, OwnPods.root().withPrivileged(true), List.of(), id);
     }
 
     /** One that has mounted the fault-injecting file system over this volume, for all containers that start afterwards. */
@@ -88,15 +102,7 @@ final class Tools implements AutoCloseable {
                 .withMountPropagation("Bidirectional")
                 .build();
         return new Tools(
-                site, pod, "disk", null, root().withPrivileged(true), List.of(under, over), STORE, Guests.DISK);
-    }
-
-    private static SecurityContextBuilder with(String capability) {
-        return root().withNewCapabilities().withAdd(capability).endCapabilities();
-    }
-
-    private static SecurityContextBuilder root() {
-        return new SecurityContextBuilder().withRunAsUser(0L).withRunAsGroup(0L).withRunAsNonRoot(false);
+                site, pod, "disk", null, OwnPods.root().withPrivileged(true), List.of(under, over), STORE, Guests.DISK);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // beat() catches its failures
@@ -110,53 +116,60 @@ final class Tools implements AutoCloseable {
             String... arguments) {
         this.site = site;
         this.pod = pod;
-        PodResource resource = site.client().pods().withName(PodWatch.name(pod));
-        Pod present = resource.require();
+        Pod present = site.client().pods().withName(PodWatch.name(pod)).require();
+        if (Templates.reachesNode(present.getSpec())) {
+            throw new RejectedInputException(
+                    "--system: the pod " + PodWatch.name(pod)
+                            + " has hostNetwork or hostPID, so a fault inside it would hit the node; name only faults of the API, such as pod-delete");
+        }
         int number = present.getSpec().getEphemeralContainers().size();
-        int port = freePort(present, number);
         this.name = PREFIX + role + "-" + number;
-        EphemeralContainer container = new EphemeralContainerBuilder()
-                .withName(name)
-                .withImage(site.namespace().choice().toolsImage())
-                .withImagePullPolicy("IfNotPresent")
-                .withTargetContainerName(target)
-                .withCommand(ToolsScript.command(
-                        role,
-                        port,
-                        site.relay().identity(),
+        // The faults of processes end with their container.
+        this.mayHaveFaults = () -> site.pods()
+                .now(pod)
+                .filter(now -> !now.isMarkedForDeletion())
+                .filter(now -> target == null || PodWatch.runningId(now, target).equals(Optional.of(arguments[0])))
+                .isPresent();
+        BiFunction<String, List<String>, Undo> addition = (container, words) -> Undo.container(
+                pod,
+                new EphemeralContainerBuilder()
+                        .withName(container)
+                        .withImage(site.namespace().choice().toolsImage())
+                        .withImagePullPolicy("IfNotPresent")
+                        .withTargetContainerName(target)
+                        .withCommand(ToolsScript.command(
+                                role, ports(present, number), site.relay().identity(), words))
+                        .withSecurityContext(rights.build())
+                        .withVolumeMounts(mounts)
+                        .build());
+        addition.apply(
+                        name,
                         Stream.concat(Stream.of(Long.toString(SILENCE.toSeconds())), Stream.of(arguments))
-                                .toArray(String[]::new)))
-                .withSecurityContext(rights.build())
-                .withVolumeMounts(mounts)
-                .build();
-        // The uid keeps the patch from reaching a successor of the pod.
-        String patch = site.client()
-                .getKubernetesSerialization()
-                .asJson(Map.of(
-                        "metadata", Map.of("uid", pod.getMetadata().getUid()),
-                        "spec", Map.of("ephemeralContainers", List.of(container))));
-        resource.subresource("ephemeralcontainers").patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch);
-        String hostKey = ToolsScript.awaitHostKey(site.namespace(), site.pods(), pod, name);
+                                .toList())
+                .apply(site.client());
+        ToolsScript.Server server = ToolsScript.awaitServer(site.namespace(), site.pods(), pod, name);
         Tunnel tunnel = site.relay()
                 .forControl(() -> site.pods()
                         .now(pod)
                         .map(now -> InetSocketAddress.createUnresolved(
-                                now.getStatus().getPodIP(), port)));
-        this.shell = site.relay().login(PodWatch.name(pod), tunnel, "root", hostKey);
+                                now.getStatus().getPodIP(), server.port())));
+        this.shell = site.relay().login(PodWatch.name(pod), tunnel, "root", server.hostKey());
+        if (site.namespace().attached()) {
+            String limits = role.equals("limits")
+                    ? shell.exec("cat", "/run/faultline/unlimit").orThrow()
+                    : "";
+            cleanUp = addition.apply(name + UNDO, List.of("0", arguments[0], limits));
+            site.watchdog().record(cleanUp);
+        }
         heart.scheduleWithFixedDelay(this::beat, 0, BEAT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The ports take turns, but some containers run for as long as the pod. */
-    static int freePort(Pod pod, int number) {
-        List<String> taken = pod.getSpec().getEphemeralContainers().stream()
-                .filter(other -> PodWatch.runningId(pod, other.getName()).isPresent())
-                .flatMap(other -> other.getCommand().stream())
-                .toList();
-        return IntStream.range(number, number + PORTS)
-                .map(turn -> Relay.SSH_PORT + turn % PORTS)
-                .filter(port -> !taken.contains(Integer.toString(port)))
-                .findFirst()
-                .orElseThrow();
+    /** The ports that sshd may take. Several containers of a pod may start at once, so each begins its search at another one. */
+    private static List<Integer> ports(Pod pod, int number) {
+        List<Integer> ports = new ArrayList<>(ProxiedNetwork.SSH_IN_PODS);
+        ports.removeAll(Templates.ports(pod.getSpec()));
+        Collections.rotate(ports, -2 * number);
+        return ports;
     }
 
     SshShell shell() {
@@ -171,15 +184,47 @@ final class Tools implements AutoCloseable {
     }
 
     private void beat() {
-        if (!runs()) {
-            heart.shutdown();
-            return;
-        }
         try {
-            shell.exec("touch", "/tmp/faultline/heartbeat").orThrow();
+            if (runs()) {
+                shell.exec("touch", "/tmp/faultline/heartbeat").orThrow();
+            } else {
+                requireFaultsRemoved();
+                heart.shutdown();
+            }
         } catch (RuntimeException e) {
             LOG.debug("a heartbeat did not reach {} in {}", name, PodWatch.name(pod), e);
         }
+    }
+
+    /** Call it when the container has ended. It exits with 0 only after it has checked that its faults are gone. */
+    private synchronized void requireFaultsRemoved() {
+        Undo undo = cleanUp;
+        if (undo == null) {
+            return;
+        }
+        BooleanSupplier removed =
+                () -> !mayHaveFaults.getAsBoolean() || hasSucceeded(name) || hasSucceeded(name + UNDO);
+        if (!Await.until(site.clock(), STATUS_LAG, PACE, removed)) {
+            LOG.warn("{} in {} has ended without removing its faults", name, PodWatch.name(pod));
+            undo.apply(site.client());
+            if (!Await.until(site.clock(), TO_END, PACE, removed)) {
+                throw new ProviderException(
+                        "the pod " + PodWatch.name(pod) + " may still have the faults of " + name
+                                + "; read the log of its container " + name + UNDO + ", or delete the pod",
+                        null);
+            }
+        }
+        site.watchdog().forget(undo);
+        cleanUp = null;
+    }
+
+    private boolean hasSucceeded(String container) {
+        return site.pods()
+                .now(pod)
+                .flatMap(now -> PodWatch.status(now, container))
+                .map(status -> status.getState().getTerminated())
+                .filter(ending -> ending.getExitCode() == 0)
+                .isPresent();
     }
 
     /** Makes the container remove its faults and exit. */
@@ -205,6 +250,7 @@ final class Tools implements AutoCloseable {
                                 () -> "the container " + name + " of the pod " + PodWatch.name(pod)
                                         + " still runs; it exits within " + Excerpts.seconds(SILENCE));
             }
+            requireFaultsRemoved();
         }
     }
 }

@@ -10,18 +10,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The command of the containers that run the tools image. The script {@code tools.sh} describes its arguments. */
 final class ToolsScript {
     private static final Duration TO_PULL = Duration.ofMinutes(3);
-    private static final Pattern HOST_KEY = Pattern.compile("(?m)^host key: (.+)\\n");
+    private static final Pattern SERVER = Pattern.compile("(?m)^port (\\d+), host key: (.+)\\n");
+
+    /** The sshd of a container. */
+    record Server(int port, String hostKey) {}
 
     private ToolsScript() {}
 
-    static List<String> command(String role, int port, SshKey identity, String... more) {
+    /** @param ports the script takes the first that is free */
+    static List<String> command(String role, List<Integer> ports, SshKey identity, List<String> more) {
         List<String> command = new ArrayList<>(List.of("perl", "-e", text("init.pl"), "bash", "-c", text("tools.sh")));
-        command.addAll(List.of("faultline", role, Integer.toString(port), identity.publicKey()));
-        command.addAll(List.of(more));
+        command.addAll(List.of(
+                "faultline",
+                role,
+                ports.stream().map(String::valueOf).collect(Collectors.joining(" ")),
+                identity.publicKey()));
+        command.addAll(more);
         return command;
     }
 
@@ -30,8 +39,8 @@ final class ToolsScript {
         return Resources.text(ToolsScript.class, resource).replace("$", "$$");
     }
 
-    /** Waits until the script serves SSH in this container, and returns the host key that it has generated and logged. */
-    static String awaitHostKey(RunNamespace namespace, PodWatch pods, Pod pod, String container) {
+    /** Waits until the script serves SSH in this container, and returns what it has logged about that. */
+    static Server awaitServer(RunNamespace namespace, PodWatch pods, Pod pod, String container) {
         String title = "the container " + container + " of the pod " + PodWatch.name(pod);
         var logs = namespace
                 .client()
@@ -56,9 +65,9 @@ final class ToolsScript {
                         throw new ProviderException(title + " " + state + ": " + Excerpts.line(logs.getLog()), null);
                     }
                     return PodWatch.runningId(now, container)
-                            .map(id -> HOST_KEY.matcher(logs.getLog()))
+                            .map(id -> SERVER.matcher(logs.getLog()))
                             .filter(Matcher::find)
-                            .map(key -> key.group(1));
+                            .map(found -> new Server(Integer.parseInt(found.group(1)), found.group(2)));
                 },
                 () -> title + " did not start within " + Excerpts.seconds(TO_PULL)
                         + pods.now(pod)

@@ -5,6 +5,7 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.time.Await;
+import dev.faultline.kubernetes.internal.pods.Images;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
 import dev.faultline.kubernetes.internal.safety.Guarded;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
@@ -52,6 +53,12 @@ abstract class ApiInjection implements Injection {
 
     /** Adds the findings about the healed fault. */
     abstract void conclude();
+
+    /** A pod stops serving when its deletion begins, and a failover may be over before its successor runs. */
+    @Override
+    public Duration stoodInPart() {
+        return Duration.ofNanos(field.clock().nanos() - from);
+    }
 
     @Override
     public void observe() {
@@ -151,6 +158,12 @@ abstract class ApiInjection implements Injection {
                 true,
                 "the pod of " + node + " (uid " + shortUid(old) + ") was gone after " + millis
                         + " ms, and its successor has the uid " + shortUid(next));
+        String container = cluster.controller(node).container();
+        if (cluster.attached() && Images.differ(old, next, container)) {
+            found(
+                    false,
+                    "it runs ANOTHER image than before, so the tag of " + Images.name(next, container) + " has moved");
+        }
         measured(node, Map.of("goneAfterMillis", millis, "oldPod", describe(old), "newPod", describe(next)));
     }
 

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The Kubernetes events about the system's workloads and pods. Each gets the time of its arrival, because its own timestamp has a
@@ -26,15 +26,15 @@ public final class ClusterEvents implements AutoCloseable {
 
     private record Arrival(long nanos, String object, String reason, String text) {}
 
-    private final List<String> workloads;
+    private final Predicate<Event> ofSystem;
     private final Clock clock;
     private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private final SharedIndexInformer<Event> informer;
 
-    /** @param workloads the names of the system's StatefulSets and Deployments */
-    public ClusterEvents(KubernetesClient client, Collection<String> workloads, Clock clock) {
-        this.workloads = List.copyOf(workloads);
+    /** @param ofSystem whether an event concerns the system's workloads or pods */
+    public ClusterEvents(KubernetesClient client, Predicate<Event> ofSystem, Clock clock) {
+        this.ofSystem = ofSystem;
         this.clock = clock;
         this.informer = client.v1().events().inform(new ResourceEventHandler<>() {
             @Override
@@ -59,7 +59,7 @@ public final class ClusterEvents implements AutoCloseable {
         ObjectReference about = event.getInvolvedObject();
         String name = String.valueOf(about.getName());
         String reason = Objects.requireNonNullElse(event.getReason(), "Event");
-        if (workloads.stream().anyMatch(workload -> (name + "-").startsWith(workload + "-"))
+        if (ofSystem.test(event)
                 && !ROUTINE.contains(reason)
                 && !String.valueOf(about.getFieldPath()).startsWith("spec.ephemeralContainers")) {
             arrivals.add(

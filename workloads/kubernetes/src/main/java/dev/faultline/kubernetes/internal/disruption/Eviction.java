@@ -2,12 +2,12 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.kubernetes.internal.pods.Api;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.Client;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,19 +36,16 @@ class Eviction extends ApiInjection {
 
     private Optional<String> refusal(Pod pod) {
         // The client would repeat a refused request until the budget allows it.
-        Client once = cluster.client()
-                .newClient(new RequestConfigBuilder(
-                                cluster.client().getConfiguration().getRequestConfig())
-                        .withRequestRetryBackoffLimit(0)
-                        .build());
+        Client once = Api.withoutRetries(cluster.client());
         try {
             once.raw(
-                    "/api/v1/namespaces/" + cluster.namespace() + "/pods/" + name(pod) + "/eviction",
+                    Api.path(pod) + "/eviction",
                     "POST",
                     new EvictionBuilder()
                             .withNewMetadata()
                             .withName(name(pod))
                             .endMetadata()
+                            .withDeleteOptions(Api.only(pod).build())
                             .build());
             return Optional.empty();
         } catch (KubernetesClientException e) {

@@ -2,6 +2,7 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
@@ -85,7 +86,7 @@ public record NodeFailure() implements ApiKind {
             }
             try {
                 local.fail(host, stop);
-                cluster.client().pods().withName(name(old)).withGracePeriod(0).delete();
+                Api.delete(cluster.client(), old, true);
                 follow(List.of(node));
             } catch (RuntimeException e) {
                 local.repair();

@@ -2,12 +2,11 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.Undo;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.List;
@@ -94,13 +93,7 @@ public record PodScale() implements ApiKind {
         /** Asks a Deployment to give up this pod first. */
         final void prefer(Pod pod) {
             if (workload.controller().kind() == Controller.Kind.DEPLOYMENT) {
-                cluster.client()
-                        .pods()
-                        .withName(name(pod))
-                        .patch(
-                                PatchContext.of(PatchType.JSON_MERGE),
-                                "{\"metadata\": {\"annotations\":"
-                                        + " {\"controller.kubernetes.io/pod-deletion-cost\": \"-2147483647\"}}}");
+                Api.setDeletionCost(cluster.client(), pod, -Integer.MAX_VALUE);
             }
         }
 

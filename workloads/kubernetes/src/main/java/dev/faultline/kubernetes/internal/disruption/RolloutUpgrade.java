@@ -3,9 +3,9 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.option.Words;
+import dev.faultline.kubernetes.internal.pods.Images;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -90,18 +90,9 @@ public record RolloutUpgrade() implements ApiKind {
         /** Another name for the same image would upgrade nothing. */
         @Override
         void proveChanged(String node, Pod successor) {
-            String digest = digest(successor);
-            boolean changed = !digest.isEmpty() && !digest.equals(digest(before(node)));
+            String digest = Images.digest(successor, container);
+            boolean changed = !digest.isEmpty() && !digest.equals(Images.digest(before(node), container));
             found(changed, "it runs " + (changed ? "the image " : "the SAME image ") + digest);
-        }
-
-        private String digest(Pod pod) {
-            return pod.getStatus().getContainerStatuses().stream()
-                    .filter(status -> status.getName().equals(container))
-                    .map(ContainerStatus::getImageID)
-                    .map(id -> id.replaceFirst(".*(sha256:.{12}).*", "$1"))
-                    .findFirst()
-                    .orElse("");
         }
     }
 }

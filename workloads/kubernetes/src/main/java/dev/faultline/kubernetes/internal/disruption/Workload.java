@@ -3,8 +3,8 @@ package dev.faultline.kubernetes.internal.disruption;
 import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.Templates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 
 /** A StatefulSet or a Deployment, as the API server has it at the time of each call. */
-record Workload(KubernetesClient client, Controller controller) {
+public record Workload(KubernetesClient client, Controller controller) {
     HasMetadata object() {
         return resource().require();
     }
 
-    int replicas() {
+    public int replicas() {
         HasMetadata object = object();
         return object instanceof StatefulSet set
                 ? set.getSpec().getReplicas()
@@ -30,33 +30,17 @@ record Workload(KubernetesClient client, Controller controller) {
     }
 
     PodTemplateSpec template() {
-        HasMetadata object = object();
-        return object instanceof StatefulSet set
-                ? set.getSpec().getTemplate()
-                : ((Deployment) object).getSpec().getTemplate();
+        return Templates.of(object()).orElseThrow();
     }
 
     /** Its pods that have not ended, including those that are shutting down. */
     List<Pod> pods() {
-        HasMetadata object = object();
-        LabelSelector selector = object instanceof StatefulSet set
-                ? set.getSpec().getSelector()
-                : ((Deployment) object).getSpec().getSelector();
-        return client.pods().withLabelSelector(selector).list().getItems().stream()
-                .filter(this::owns)
+        return client.pods().withLabelSelector(controller.selector()).list().getItems().stream()
+                .filter(controller::owns)
                 .filter(pod -> pod.isMarkedForDeletion()
                         || !List.of("Failed", "Succeeded")
                                 .contains(pod.getStatus().getPhase()))
                 .toList();
-    }
-
-    /** Selectors may overlap. A Deployment owns its pods through a ReplicaSet that is named after it and the pods' template. */
-    private boolean owns(Pod pod) {
-        String owner = controller.kind() == Controller.Kind.STATEFULSET
-                ? controller.name()
-                : controller.name() + "-" + pod.getMetadata().getLabels().get("pod-template-hash");
-        return pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(reference -> reference.getName().equals(owner));
     }
 
     /** Merges these fields into its {@code spec}. */

@@ -3,6 +3,7 @@ package dev.faultline.kubernetes.internal.safety;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.OwnPods;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * Whether a namespace admits Faultline's containers. The API server answers this in a dry run, so the answer covers the cluster's
  * default Pod Security level and other policy engines as well as the namespace's labels.
  *
- * @param ofPlainPods why it refuses even a pod without privileges, such as the watchdog's
+ * @param ofPlainPods why it refuses even a pod without privileges, such as the relay
  * @param ofTools why it refuses a container with the capabilities that faults inside pods need
  * @param ofPrivileged why it refuses a privileged container
  */
@@ -29,14 +30,10 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
     static Admission in(KubernetesClient client, String namespace, String image) {
-        Container plain = WatchdogObjects.unprivileged(image);
+        Container plain = OwnPods.container(OwnPods.RELAY, image).build();
         Container tools = new ContainerBuilder(plain)
-                .withNewSecurityContext()
-                .withRunAsUser(0L)
-                .withNewCapabilities()
-                .withAdd("NET_ADMIN", "SYS_PTRACE")
-                .endCapabilities()
-                .endSecurityContext()
+                .withSecurityContext(
+                        OwnPods.rootWith("NET_ADMIN", "NET_RAW", "SYS_PTRACE").build())
                 .build();
         Container privileged = new ContainerBuilder(tools)
                 .editSecurityContext()
@@ -65,7 +62,10 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
                     clock,
                     Duration.ofSeconds(15),
                     Duration.ofMillis(100),
-                    () -> refusal(client, name, WatchdogObjects.unprivileged(image))
+                    () -> refusal(
+                                    client,
+                                    name,
+                                    OwnPods.container(OwnPods.RELAY, image).build())
                             .isEmpty());
             return in(client, name, image);
         } finally {

@@ -2,6 +2,7 @@ package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
+import dev.faultline.kubernetes.internal.pods.InstallOrder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +35,15 @@ public final class DryRun {
      * One line for each step.
      *
      * @param objects the manifests, or the workloads to attach to
+     * @param chart whether they are those of a Helm chart
      * @param tools whether containers of tools would be added to the pods
      */
     public static List<String> steps(
-            ClusterChoice choice, List<? extends HasMetadata> objects, boolean tools, List<String> faults) {
+            ClusterChoice choice,
+            List<? extends HasMetadata> objects,
+            boolean chart,
+            boolean tools,
+            List<String> faults) {
         boolean attached = choice.namespace().isPresent();
         List<String> steps = new ArrayList<>();
         if (!attached) {
@@ -48,8 +54,13 @@ public final class DryRun {
             String own = object.getMetadata().getNamespace();
             steps.add((attached ? "attach to " : "create ") + object.getKind() + " "
                     + object.getMetadata().getName()
-                    + (own == null || own.startsWith(Leftovers.PREFIX) ? "" : " in the namespace " + own));
+                    + (own == null || own.startsWith(Leftovers.PREFIX) ? "" : " in the namespace " + own)
+                    + (chart && !InstallOrder.event(object).isEmpty()
+                            ? ", a " + InstallOrder.event(object) + " hook"
+                            : ""));
         }
+        steps.add(
+                "if the namespace has NetworkPolicies, add some that admit Faultline's own traffic, and remove them at the end");
         if (tools) {
             steps.add("add ephemeral containers of " + choice.toolsImage() + " to the pods, and proxy their traffic");
         }

@@ -2,6 +2,7 @@ package dev.faultline.kubernetes.internal.safety;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -102,12 +103,17 @@ record Ledger(KubernetesClient client, String namespace) {
 
     /** Sends the undo records, newest first, and then deletes the ConfigMap. If a record fails, the ConfigMap stays. */
     void settle(ConfigMap ledger) {
-        new TreeMap<>(ledger.getData())
-                .descendingMap().entrySet().stream()
-                        .filter(entry -> entry.getKey().startsWith(UNDO))
-                        .map(entry -> Undo.decode(entry.getValue()))
-                        .filter(this::isInScope)
-                        .forEach(undo -> undo.apply(client));
+        AllAtOnce.inTurn(
+                new TreeMap<>(ledger.getData())
+                        .descendingMap().entrySet().stream()
+                                .filter(entry -> entry.getKey().startsWith(UNDO))
+                                .map(entry -> Undo.decode(entry.getValue()))
+                                .filter(this::isInScope)
+                                .toList(),
+                undo -> {
+                    undo.apply(client);
+                    return undo;
+                });
         resource().delete();
     }
 

@@ -1,14 +1,18 @@
 package dev.faultline.kubernetes.internal.safety;
 
+import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.option.Words;
-import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Rejects manifests that reach beyond the run's own namespace, unless the user allows that. */
 public final class ManifestGuard {
@@ -35,16 +39,42 @@ public final class ManifestGuard {
         this.customIsNamespaced = customIsNamespaced;
     }
 
-    /** A guard that asks the cluster about custom kinds. A kind that the cluster does not know counts as cluster-wide. */
-    public static ManifestGuard of(KubernetesClient client, List<String> allowed) {
-        return new ManifestGuard(allowed, object -> {
-            APIResourceList served = client.getApiResources(object.getApiVersion());
-            return served != null
-                    && served.getResources().stream()
-                            .filter(resource -> !resource.getName().contains("/"))
-                            .anyMatch(resource ->
-                                    resource.getKind().equals(object.getKind()) && resource.getNamespaced());
-        });
+    /**
+     * A guard that learns about custom kinds from the definitions among the objects, and else from the cluster.
+     *
+     * @param client if empty, other custom kinds count as namespaced
+     */
+    public static ManifestGuard of(Optional<KubernetesClient> client, List<String> allowed, List<HasMetadata> objects) {
+        return new ManifestGuard(
+                allowed,
+                object -> definition(object, objects)
+                        .map(found -> "Namespaced".equals(found.getSpec().getScope()))
+                        .or(() -> client.map(cluster -> served(cluster, object).getNamespaced()))
+                        .orElse(true));
+    }
+
+    /** The definition of the object's kind, if it is among these objects. */
+    static Optional<CustomResourceDefinition> definition(HasMetadata object, List<HasMetadata> objects) {
+        return objects.stream()
+                .filter(CustomResourceDefinition.class::isInstance)
+                .map(CustomResourceDefinition.class::cast)
+                .filter(found -> found.getSpec() != null && found.getSpec().getNames() != null)
+                .filter(found -> object.getKind()
+                                .equals(found.getSpec().getNames().getKind())
+                        && object.getApiVersion().startsWith(found.getSpec().getGroup() + "/"))
+                .findFirst();
+    }
+
+    /** How the cluster serves the object's kind. It is bad input if it does not. */
+    static APIResource served(KubernetesClient client, HasMetadata object) {
+        return Stream.ofNullable(Preflight.reaching(client, () -> client.getApiResources(object.getApiVersion())))
+                .flatMap(list -> list.getResources().stream())
+                .filter(resource ->
+                        !resource.getName().contains("/") && resource.getKind().equals(object.getKind()))
+                .findFirst()
+                .orElseThrow(() -> new BadInputException("--system: the cluster does not know the kind of "
+                        + title(object) + " in " + object.getApiVersion()
+                        + "; use a current apiVersion, install the operator of that kind, or leave the object out"));
     }
 
     /**
@@ -61,6 +91,7 @@ public final class ManifestGuard {
                     objects.stream()
                             .filter(object -> !isNamespaced(object))
                             .map(ManifestGuard::title)
+                            .distinct()
                             .toList());
         }
         reject(

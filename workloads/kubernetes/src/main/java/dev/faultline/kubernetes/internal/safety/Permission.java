@@ -10,9 +10,10 @@ import java.util.stream.Stream;
  * An RBAC rule that Faultline needs. The checks before a run and the Role that {@code doctor} prints come from this one list.
  *
  * @param group the API group; empty for the core group
- * @param faults the kinds of fault that need it; empty if every run does
+ * @param faults the kinds of fault that need it; empty if it is not about faults
+ * @param purpose what a run does with it if it has it; empty if the run or those faults need it
  */
-record Permission(String group, List<String> resources, List<String> verbs, List<String> faults) {
+record Permission(String group, List<String> resources, List<String> verbs, List<String> faults, String purpose) {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String WORKLOADS = "statefulsets deployments";
 
@@ -29,6 +30,9 @@ record Permission(String group, List<String> resources, List<String> verbs, List
             of("", "serviceaccounts", "create"),
             of(RBAC, "roles rolebindings", "create"),
             of("batch", "jobs", "create"),
+            of("", "secrets", "get").optional("masking their values in logs, and logins from a Secret"),
+            of("networking.k8s.io", "networkpolicies", "list create").optional("namespaces with NetworkPolicies"),
+            of("autoscaling", "horizontalpodautoscalers", "list").optional("workloads with an autoscaler"),
             of("", "pods/eviction", "create").only(ApiFaults.EVICT, ApiFaults.DRAIN),
             of("apps", WORKLOADS, "patch").only(ApiFaults.RESTART, ApiFaults.UPGRADE, ApiFaults.SCALE),
             of("", "pods", "patch")
@@ -39,15 +43,20 @@ record Permission(String group, List<String> resources, List<String> verbs, List
             of("", "namespaces", "list create delete"),
             of("apps", WORKLOADS, "create"),
             of("", "pods", "deletecollection"),
+            of("batch", "jobs", "get delete").optional("the hooks of charts"),
             of("", "nodes", "get patch").only(ApiFaults.DRAIN),
             of(RBAC, "clusterroles clusterrolebindings", "create").only(ApiFaults.DRAIN));
 
     private static Permission of(String group, String resources, String verbs) {
-        return new Permission(group, List.of(resources.split(" ")), List.of(verbs.split(" ")), List.of());
+        return new Permission(group, List.of(resources.split(" ")), List.of(verbs.split(" ")), List.of(), "");
     }
 
     private Permission only(String... kinds) {
-        return new Permission(group, resources, verbs, List.of(kinds));
+        return new Permission(group, resources, verbs, List.of(kinds), "");
+    }
+
+    private Permission optional(String use) {
+        return new Permission(group, resources, verbs, List.of(), use);
     }
 
     static List<Permission> needed(boolean attached) {
@@ -108,8 +117,8 @@ record Permission(String group, List<String> resources, List<String> verbs, List
     }
 
     private String yaml() {
-        String purpose = faults.equals(ApiFaults.OTHERS) ? "faults inside pods" : String.join(", ", faults);
+        String use = faults.equals(ApiFaults.OTHERS) ? "faults inside pods" : String.join(", ", faults) + purpose;
         return "  - {apiGroups: [\"" + group + "\"], resources: " + resources + ", verbs: " + verbs + "}"
-                + (faults.isEmpty() ? "" : "  # only for " + purpose);
+                + (use.isEmpty() ? "" : "  # only for " + use);
     }
 }

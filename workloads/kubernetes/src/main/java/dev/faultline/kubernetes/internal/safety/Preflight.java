@@ -2,15 +2,15 @@ package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.AllAtOnce;
-import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -68,11 +69,26 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
         return found.result();
     }
 
+    /** What is known of manifests without a cluster. */
+    public static Preflight offline(List<? extends HasMetadata> manifests) {
+        return new Preflight(List.of(), Restrictions.of(manifests, false), Restrictions.allowsTools(manifests, false));
+    }
+
+    /** Sends a command's first requests, and explains it in one line if the cluster does not answer them. */
+    public static <T> T reaching(KubernetesClient client, Supplier<T> requests) {
+        try {
+            return requests.get();
+        } catch (KubernetesClientException e) {
+            throw new ProviderException(
+                    "--context: cannot use the API server at " + client.getMasterUrl() + ": "
+                            + (e.getCode() == 401 ? "it rejects the credentials" : Api.reason(e)),
+                    e);
+        }
+    }
+
     /** Examines a cluster for no particular system. */
     public static Preflight of(ClusterChoice choice) {
-        try (KubernetesClient client = new KubernetesClientBuilder()
-                .withConfig(Contexts.config(choice.kubeconfig(), choice.context()))
-                .build()) {
+        try (KubernetesClient client = Contexts.client(choice)) {
             return choice.namespace()
                     .map(namespace -> toAttach(client, namespace, List.of(), choice.toolsImage()))
                     .orElseGet(() -> toDeploy(client, List.of(), choice.toolsImage(), true, Clock.system()));
@@ -127,10 +143,25 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
 
         Examination(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
             lacking = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
-            allowsTools = workloads.stream().noneMatch(Restrictions::reachesNode);
+            allowsTools = Restrictions.allowsTools(workloads, !namespace.isEmpty());
+            workloads.stream()
+                    .filter(object -> !namespace.isEmpty())
+                    .flatMap(object -> object.getMetadata().getOwnerReferences().stream())
+                    .filter(owner -> owner.getKind().equals("StatefulSet"))
+                    .map(OwnerReference::getName)
+                    .distinct()
+                    .flatMap(name -> Api.ifAllowed(() -> Stream.ofNullable(client.apps()
+                                    .statefulSets()
+                                    .inNamespace(namespace)
+                                    .withName(name)
+                                    .get()))
+                            .orElseGet(Stream::empty))
+                    .forEach(set -> Restrictions.pendingUpdate(set).forEach(lacking::putIfAbsent));
             LocalCluster.obstacleToFailures(client, Restrictions.pods(workloads))
                     .ifPresent(reason -> lacking.putIfAbsent(ApiFaults.NODE_FAILURE, reason));
-            List<Permission> needed = Permission.needed(!namespace.isEmpty());
+            List<Permission> needed = Permission.needed(!namespace.isEmpty()).stream()
+                    .filter(permission -> permission.purpose().isEmpty())
+                    .toList();
             List<List<String>> denied = ask(client, needed, namespace);
             String where = namespace.isEmpty() ? " in all namespaces" : " in " + namespace;
             List<String> always = new ArrayList<>();
@@ -150,25 +181,16 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
         }
 
         private static List<List<String>> ask(KubernetesClient client, List<Permission> needed, String namespace) {
-            try {
+            return reaching(client, () -> {
                 client.getKubernetesVersion();
                 return AllAtOnce.map(needed, permission -> permission.denied(client, namespace));
-            } catch (KubernetesClientException e) {
-                Throwable cause = e;
-                while (cause.getCause() != null) {
-                    cause = cause.getCause();
-                }
-                throw new ProviderException(
-                        "--context: cannot use the API server at " + client.getMasterUrl() + ": "
-                                + Excerpts.line(e.getCode() == 401 ? "it rejects the credentials" : cause.toString()),
-                        e);
-            }
+            });
         }
 
         void admit(Admission admission) {
             admission
                     .ofPlainPods()
-                    .ifPresent(why -> obstacles.add("--context: the cluster refuses the watchdog's pod: " + why));
+                    .ifPresent(why -> obstacles.add("--context: the cluster refuses Faultline's own pods:  " + why));
             admission
                     .ofTools()
                     .ifPresent(why -> refuse(

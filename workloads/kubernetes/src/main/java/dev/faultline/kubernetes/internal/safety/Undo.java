@@ -1,8 +1,14 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import static dev.faultline.harness.internal.JsonMappers.JSON;
+import static dev.faultline.kubernetes.internal.pods.Api.title;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.kubernetes.internal.pods.Api;
+import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,21 +20,22 @@ import io.fabric8.kubernetes.client.utils.URLUtils;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The request that takes back one change: a JSON patch of one object. The patch first tests the object's uid, so it never
+ * The request that takes back one change: a patch of one object. The patch tests the object's uid, so it never
  * touches a successor of the same name, and it may be sent twice.
  *
  * @param description what it does, as in {@code scale StatefulSet etcd back to 3}
  * @param path the object's path in the API
+ * @param patch a JSON patch, or a strategic merge patch if it begins with a brace
  */
 public record Undo(String description, String path, String patch) {
-    /** The object is gone, or a test of the patch has failed. Either way the change no longer exists. */
-    private static final Set<Integer> OBSOLETE = Set.of(404, 422);
+    private static final String EPHEMERAL = "/ephemeralcontainers";
 
     /** Gives a container of a pod this image, which lets a pod that is held down start again. */
     public static Undo image(Pod pod, String container, String image) {
@@ -40,7 +47,18 @@ public record Undo(String description, String path, String patch) {
         }
         ArrayNode patch = guarded(pod);
         add(patch, "replace", "/spec/containers/" + names.indexOf(container) + "/image", image);
-        return new Undo("give " + title(pod) + " the image " + image, path(pod), patch.toString());
+        return new Undo("give " + title(pod) + " the image " + image, Api.path(pod), patch.toString());
+    }
+
+    /** Adds an ephemeral container to this very pod, unless it has it. */
+    public static Undo container(Pod pod, EphemeralContainer container) {
+        Map<String, Object> patch = Map.of(
+                "metadata", Map.of("uid", pod.getMetadata().getUid()),
+                "spec", Map.of("ephemeralContainers", List.of(container)));
+        return new Undo(
+                "run " + container.getName() + " in " + title(pod),
+                Api.path(pod) + EPHEMERAL,
+                JSON.valueToTree(patch).toString());
     }
 
     /** Scales a workload back, unless something else has changed its replica count meanwhile. */
@@ -48,35 +66,65 @@ public record Undo(String description, String path, String patch) {
         ArrayNode patch = guarded(workload);
         add(patch, "test", "/spec/replicas", changed);
         add(patch, "replace", "/spec/replicas", original);
-        return new Undo("scale " + title(workload) + " back to " + original, path(workload), patch.toString());
+        return new Undo("scale " + title(workload) + " back to " + original, Api.path(workload), patch.toString());
     }
 
     public static Undo cordon(Node node) {
         ArrayNode patch = guarded(node);
         add(patch, "add", "/spec/unschedulable", false);
-        return new Undo("uncordon " + title(node), path(node), patch.toString());
+        return new Undo("uncordon " + title(node), Api.path(node), patch.toString());
     }
 
     /**
-     * Sends the request.
+     * Sends the request. A failed test and a policy's denial have the same status, so after a refusal it reads the object.
      *
-     * @throws KubernetesClientException if the server refuses it or cannot be reached
+     * @throws KubernetesClientException if the server refuses it although the change still exists, or cannot be reached
      */
     public void apply(KubernetesClient client) {
-        HttpRequest request = client.getHttpClient()
+        String type = patch.startsWith("{") ? "application/strategic-merge-patch+json" : "application/json-patch+json";
+        HttpResponse<String> response = send(client, request -> request.patch(type, patch));
+        if (response.isSuccessful()) {
+            return;
+        }
+        HttpResponse<String> object = send(client, request -> request);
+        if (object.code() != 404 && (!object.isSuccessful() || concerns(tree(object.body())))) {
+            String why = response.body() == null || !response.body().startsWith("{")
+                    ? ""
+                    : tree(response.body()).path("message").asText();
+            throw new KubernetesClientException(
+                    "cannot " + description + ": HTTP status " + response.code() + " " + Excerpts.line(why));
+        }
+    }
+
+    private HttpResponse<String> send(KubernetesClient client, UnaryOperator<HttpRequest.Builder> method) {
+        HttpRequest.Builder request = client.getHttpClient()
                 .newHttpRequestBuilder()
                 .uri(URLUtils.join(client.getMasterUrl().toString(), path))
-                .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS)
-                .patch("application/json-patch+json", patch)
-                .build();
-        HttpResponse<String> response;
+                .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS);
         try {
-            response = client.getHttpClient().sendAsync(request, String.class).join();
+            return client.getHttpClient()
+                    .sendAsync(method.apply(request).build(), String.class)
+                    .join();
         } catch (CompletionException e) {
             throw new KubernetesClientException("cannot " + description + ": " + e.getCause(), e);
         }
-        if (!response.isSuccessful() && !OBSOLETE.contains(response.code())) {
-            throw new KubernetesClientException("cannot " + description + ": HTTP status " + response.code());
+    }
+
+    /** Whether the object passes the tests of the patch. */
+    boolean concerns(JsonNode object) {
+        JsonNode steps = tree(patch);
+        return steps.isObject()
+                ? steps.at("/metadata/uid").equals(object.at("/metadata/uid"))
+                : steps.valueStream()
+                        .filter(step -> step.path("op").asText().equals("test"))
+                        .allMatch(test -> object.at(test.path("path").asText()).equals(test.path("value")));
+    }
+
+    private static JsonNode tree(String json) {
+        try {
+            return JSON.readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new KubernetesClientException("an undo record or the answer to it is not JSON", e);
         }
     }
 
@@ -99,18 +147,23 @@ public record Undo(String description, String path, String patch) {
         return path.startsWith("/apis/") ? path.split("/", -1)[2] : "";
     }
 
+    /** As an RBAC rule names it. */
     String resource() {
-        String[] parts = path.split("/", -1);
-        return parts[parts.length - 2];
+        String[] parts = object().split("/", -1);
+        return parts[parts.length - 2] + path.substring(object().length());
     }
 
     String name() {
-        return path.substring(path.lastIndexOf('/') + 1);
+        return object().substring(object().lastIndexOf('/') + 1);
+    }
+
+    private String object() {
+        return path.replaceFirst("(/pods/[^/]+)" + EPHEMERAL + "$", "$1");
     }
 
     /** Whether the object is a pod or a workload of this namespace. */
     boolean isIn(String namespace) {
-        return path.matches("/(api|apis/apps)/v1/namespaces/" + Pattern.quote(namespace)
+        return object().matches("/(api|apis/apps)/v1/namespaces/" + Pattern.quote(namespace)
                 + "/(pods|statefulsets|deployments)/[a-z0-9][a-z0-9.-]*");
     }
 
@@ -122,16 +175,5 @@ public record Undo(String description, String path, String patch) {
 
     private static void add(ArrayNode patch, String operation, String field, Object value) {
         patch.addObject().put("op", operation).put("path", field).set("value", JSON.valueToTree(value));
-    }
-
-    private static String path(HasMetadata object) {
-        String namespace = object.getMetadata().getNamespace();
-        return (object.getApiVersion().contains("/") ? "/apis/" : "/api/") + object.getApiVersion()
-                + (namespace == null ? "" : "/namespaces/" + namespace) + "/" + object.getPlural() + "/"
-                + object.getMetadata().getName();
-    }
-
-    private static String title(HasMetadata object) {
-        return object.getKind() + " " + object.getMetadata().getName();
     }
 }

@@ -5,7 +5,6 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
-import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,10 +61,18 @@ public final class Watchdog implements AutoCloseable {
     /**
      * Removes what a dead run has left in the namespace, starts a watchdog there, and returns once it watches.
      *
-     * @param image an image with bash, curl, sed and coreutils
+     * @param image an image with bash, curl, jq, sed and coreutils
+     * @param prepare is called with the owner of the run's objects, before the pod is created
      * @throws ProviderException if another run uses the namespace, or the watchdog does not start
      */
-    public static Watchdog start(KubernetesClient client, String namespace, String run, String image, Clock clock) {
+    public static Watchdog start(
+            KubernetesClient client,
+            String namespace,
+            String run,
+            String image,
+            List<String> pullSecrets,
+            Consumer<OwnerReference> prepare,
+            Clock clock) {
         Ledger ledger = new Ledger(client, namespace);
         ledger.read().ifPresent(earlier -> {
             if (ledger.isAlive(earlier, clock)) {
@@ -79,7 +87,8 @@ public final class Watchdog implements AutoCloseable {
             throw e.getCode() == 409 ? inUse(namespace, "another run") : e;
         }
         try {
-            watchdog.launch(image, clock);
+            prepare.accept(watchdog.owner());
+            watchdog.launch(image, pullSecrets, clock);
             return watchdog;
         } catch (RuntimeException e) {
             try (watchdog) {
@@ -98,10 +107,10 @@ public final class Watchdog implements AutoCloseable {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // beat() catches its failures
-    private void launch(String image, Clock clock) {
+    private void launch(String image, List<String> pullSecrets, Clock clock) {
         heart.scheduleWithFixedDelay(this::beat, 0, BEAT.toMillis(), TimeUnit.MILLISECONDS);
         create(objects.account());
-        create(List.of(objects.job(LocalCluster.safeNode(client), image, ledger.path())));
+        create(List.of(objects.job(client, image, pullSecrets, ledger.path())));
         if (!Await.until(clock, TO_START, PACE, this::isWatching)) {
             throw new ProviderException(
                     "the watchdog did not start in the namespace " + ledger.namespace() + " within "

@@ -1,15 +1,14 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.internal.Resources;
+import dev.faultline.kubernetes.internal.pods.OwnPods;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -21,14 +20,12 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleRef;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** The objects that make up a watchdog. Its service account may patch only the ledger and the objects that a fault has changed. */
+/** The objects that make up a watchdog. Its service account may read and patch only the ledger and the objects that a fault has changed. */
 record WatchdogObjects(ConfigMap ledger) {
     private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final long NOBODY = 65_534;
 
     /** It differs for each run, so that a run need not wait for the removal of its predecessor's objects. */
     String name() {
@@ -36,10 +33,7 @@ record WatchdogObjects(ConfigMap ledger) {
     }
 
     List<HasMetadata> account() {
-        PolicyRule rule = new PolicyRuleBuilder(patching("", "configmaps", Ledger.NAME))
-                .addToVerbs("get")
-                .build();
-        List<HasMetadata> role = role(name(), rule);
+        List<HasMetadata> role = role(name(), patching("", "configmaps", Ledger.NAME));
         return List.of(new ServiceAccountBuilder().withMetadata(owned(name())).build(), role.get(0), role.get(1));
     }
 
@@ -67,21 +61,22 @@ record WatchdogObjects(ConfigMap ledger) {
     }
 
     /** A Job, so that the watchdog comes back after an eviction. */
-    Job job(@Nullable String node, String image, String ledgerPath) {
+    Job job(KubernetesClient client, String image, List<String> pullSecrets, String ledgerPath) {
+        Container container = OwnPods.container(OwnPods.WATCHDOG, image)
+                .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + Watchdog.SILENCE.toSeconds())
+                .build();
         return new JobBuilder()
                 .withMetadata(owned(name()))
                 .withNewSpec()
                 .withBackoffLimit(1000)
                 .withNewTemplate()
-                .withNewSpec()
-                .withNodeName(node)
-                .withServiceAccountName(name())
-                .withRestartPolicy("OnFailure")
-                .withTerminationGracePeriodSeconds(1L)
-                .withContainers(new ContainerBuilder(unprivileged(image))
-                        .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + Watchdog.SILENCE.toSeconds())
+                .withNewMetadata()
+                .addToLabels(OwnPods.ROLE, OwnPods.WATCHDOG)
+                .endMetadata()
+                .withSpec(OwnPods.spec(client, container, pullSecrets)
+                        .withServiceAccountName(name())
+                        .withRestartPolicy("OnFailure")
                         .build())
-                .endSpec()
                 .endTemplate()
                 .endSpec()
                 .build();
@@ -93,30 +88,6 @@ record WatchdogObjects(ConfigMap ledger) {
                 .withKind(owner.getKind())
                 .withName(owner.getMetadata().getName())
                 .withUid(owner.getMetadata().getUid())
-                .build();
-    }
-
-    /** It meets the Pod Security level {@code restricted}, and states its resources for namespaces with a quota. */
-    static Container unprivileged(String image) {
-        return new ContainerBuilder()
-                .withName("watchdog")
-                .withImage(image)
-                .withImagePullPolicy("IfNotPresent")
-                .withNewResources()
-                .withRequests(Map.of("cpu", new Quantity("20m"), "memory", new Quantity("16Mi")))
-                .withLimits(Map.of("cpu", new Quantity("500m"), "memory", new Quantity("64Mi")))
-                .endResources()
-                .withNewSecurityContext()
-                .withRunAsNonRoot(true)
-                .withRunAsUser(NOBODY)
-                .withAllowPrivilegeEscalation(false)
-                .withNewCapabilities()
-                .withDrop("ALL")
-                .endCapabilities()
-                .withNewSeccompProfile()
-                .withType("RuntimeDefault")
-                .endSeccompProfile()
-                .endSecurityContext()
                 .build();
     }
 
@@ -135,7 +106,7 @@ record WatchdogObjects(ConfigMap ledger) {
                 .withApiGroups(group)
                 .withResources(resource)
                 .withResourceNames(name)
-                .withVerbs("patch")
+                .withVerbs("get", "patch")
                 .build();
     }
 

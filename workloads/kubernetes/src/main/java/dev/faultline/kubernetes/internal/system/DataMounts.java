@@ -1,10 +1,9 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.kubernetes.internal.pods.DataVolumes;
+import dev.faultline.kubernetes.internal.pods.Templates;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,9 +51,7 @@ final class DataMounts {
 
     /** A volume that the pod template does not list comes from a StatefulSet's claim template. */
     private static boolean isOfOnePod(PodSet set, String name) {
-        PodSpec pod = set.object() instanceof StatefulSet stateful
-                ? stateful.getSpec().getTemplate().getSpec()
-                : ((Deployment) set.object()).getSpec().getTemplate().getSpec();
+        PodSpec pod = Templates.spec(set.object()).orElseThrow();
         return pod.getVolumes().stream()
                 .filter(volume -> name.equals(volume.getName()))
                 .allMatch(volume -> volume.getEmptyDir() != null

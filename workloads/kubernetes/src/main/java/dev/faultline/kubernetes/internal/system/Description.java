@@ -4,16 +4,19 @@ import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
-import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.image.Systems;
+import dev.faultline.kubernetes.internal.cluster.PodWay;
 import dev.faultline.kubernetes.internal.cluster.Subject;
+import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,142 +31,163 @@ import java.util.stream.Stream;
  * A system on Kubernetes, read from its manifests or from the cluster, with its settings.
  *
  * @param settings those that it shares with Compose files
+ * @param loginFromSecrets whether the clients of each run need settings of their own
  */
-public record Description(ForeignServices settings, Subject subject) {
+public record Description(ForeignServices settings, Subject subject, boolean loginFromSecrets) {
     /** On a StatefulSet or Deployment, this annotation may hold the text of the settings file. */
     public static final String ANNOTATION = "faultline.dev/settings";
 
     private static final String SERVICE = "service";
     private static final String RESET = "reset";
     private static final Duration TO_START = Duration.ofMinutes(3);
-    private static final Pattern RUNNING = Pattern.compile("(statefulset|deployment)/([a-z0-9][a-z0-9.-]*)");
+    private static final Pattern RUNNING =
+            Pattern.compile("(statefulset|deployment)/([a-z0-9][a-z0-9.-]*)|" + SelectedPods.KEY);
 
     /** Whether the value of {@code --system} names running workloads, such as {@code deployment/app,statefulset/db}. */
     public static boolean namesRunning(String system) {
         return Stream.of(system.split(",", -1)).allMatch(RUNNING.asMatchPredicate());
     }
 
+    /** A builder that lacks only the provider. */
+    Systems builder(String word) {
+        return (loginFromSecrets ? settings.loggingInWith(PodWay::settingsOf) : settings)
+                .builder(word, ApiFaults.IMAGES);
+    }
+
     /**
      * Reads a manifest file, a directory or a Helm chart.
      *
+     * @param capabilities the options of helm that describe the cluster
      * @param settings the file that the user has named
      */
     public static Description ofFiles(
-            Path path, List<Path> values, Optional<Path> settings, Map<String, String> environment) {
-        List<HasMetadata> objects = Manifests.read(path, values, Subject.SOME_NAMESPACE);
-        Path usual =
-                Files.isDirectory(path) ? path.resolve(Manifests.SETTINGS) : path.resolveSibling(Manifests.SETTINGS);
-        Project project = new Project(
-                nameOf(path), Objects.requireNonNull(usual.toAbsolutePath().getParent()), environment);
-        return of(
-                ofOwnNamespace(objects),
-                namespace -> Manifests.read(path, values, namespace),
-                project,
-                settings.or(() -> Optional.of(usual).filter(Files::exists)));
+            Path path,
+            List<Path> values,
+            List<String> capabilities,
+            Optional<Path> settings,
+            Map<String, String> environment) {
+        Project project = project(path, environment);
+        Optional<Setting> section = settings.or(
+                        () -> Optional.of(Manifests.settingsOf(path)).filter(Files::exists))
+                .map(file -> inFile(file, project));
+        return ofFiles(path, values, capabilities, section, project);
+    }
+
+    static Description ofFiles(
+            Path path, List<Path> values, List<String> capabilities, Optional<Setting> section, Project project) {
+        List<HasMetadata> objects = Manifests.read(path, values, capabilities, Subject.SOME_NAMESPACE);
+        Subject.Installation installation = new Subject.Installation(
+                namespace -> namespace.equals(Subject.SOME_NAMESPACE)
+                        ? objects
+                        : Manifests.read(path, values, capabilities, namespace),
+                Helm.isChart(path));
+        return of(ofOwnNamespace(objects), installation, project, section);
+    }
+
+    static Project project(Path path, Map<String, String> environment) {
+        return new Project(
+                nameOf(path),
+                Objects.requireNonNull(
+                        Manifests.settingsOf(path).toAbsolutePath().getParent()),
+                environment);
     }
 
     /** Only pods in the run's namespace can be nodes. */
-    private static List<HasMetadata> ofOwnNamespace(List<HasMetadata> objects) {
-        List<HasMetadata> workloads =
-                objects.stream().filter(object -> PodSet.of(object).isPresent()).toList();
-        List<HasMetadata> own = workloads.stream()
-                .filter(object -> !ManifestGuard.isOutside(object, Subject.SOME_NAMESPACE))
+    private static List<PodSet> ofOwnNamespace(List<HasMetadata> objects) {
+        List<PodSet> workloads = PodSet.among(objects);
+        List<PodSet> own = workloads.stream()
+                .filter(set -> !ManifestGuard.isOutside(set.object(), Subject.SOME_NAMESPACE))
                 .toList();
         if (own.isEmpty() && !workloads.isEmpty()) {
             throw new IllegalArgumentException(
                     "--system: the workloads to test must run in the namespace that Faultline creates;"
                             + " remove metadata.namespace from "
-                            + workloads.get(0).getKind() + " "
-                            + workloads.get(0).getMetadata().getName());
+                            + Api.title(workloads.get(0).object()));
         }
         return own;
     }
 
     /** Reads the workloads that {@link #namesRunning} accepts. */
-    public static Description ofRunning(
+    static Description ofRunning(
             KubernetesClient client,
             String namespace,
             String system,
             Optional<Path> settings,
             Map<String, String> environment) {
-        List<HasMetadata> objects = Stream.of(system.split(",", -1))
-                .distinct()
-                .map(word -> running(client, namespace, word))
-                .toList();
-        Project project =
-                new Project(objects.get(0).getMetadata().getName(), Path.of("").toAbsolutePath(), environment);
-        return of(objects, any -> objects, project, settings);
-    }
-
-    private static HasMetadata running(KubernetesClient client, String namespace, String word) {
-        String name = word.substring(word.indexOf('/') + 1);
-        HasMetadata found;
-        try {
-            found = word.startsWith("statefulset/")
-                    ? client.apps()
-                            .statefulSets()
-                            .inNamespace(namespace)
-                            .withName(name)
-                            .get()
-                    : client.apps()
-                            .deployments()
-                            .inNamespace(namespace)
-                            .withName(name)
-                            .get();
-        } catch (KubernetesClientException e) {
-            throw new IllegalArgumentException(
-                    "--system: cannot read " + word + ": "
-                            + Excerpts.line(
-                                    e.getStatus() == null
-                                            ? "the API server at " + client.getMasterUrl() + " does not answer"
-                                            : e.getStatus().getMessage()),
-                    e);
+        List<String> words = Stream.of(system.split(",", -1)).distinct().toList();
+        RunningObjects running = new RunningObjects(client, namespace);
+        List<HasMetadata> objects = new ArrayList<>();
+        words.stream()
+                .filter(word -> !word.equals(SelectedPods.KEY))
+                .map(running::workload)
+                .forEach(objects::add);
+        Project project = new Project(
+                objects.isEmpty() ? namespace : objects.get(0).getMetadata().getName(),
+                Path.of("").toAbsolutePath(),
+                environment);
+        List<PodSet> sets = PodSet.among(
+                Stream.concat(objects.stream(), running.autoscalers().stream()).toList());
+        Setting section = settings.map(file -> inFile(file, project)).orElseGet(() -> inAnnotation(sets, project));
+        List<SelectedPods> selected = SelectedPods.in(section);
+        if (selected.isEmpty() == words.contains(SelectedPods.KEY)) {
+            throw section.wrong(
+                    selected.isEmpty()
+                            ? "pods is missing: --system pods needs it"
+                            : "pods applies only if --system lists the word pods");
         }
-        if (found == null) {
-            throw new IllegalArgumentException("--system: the namespace " + namespace + " has no " + word);
-        }
-        return found;
+        selected.forEach(pods -> objects.addAll(running.pods(pods.controller())));
+        return of(sets, new Subject.Installation(any -> objects, false), project, Optional.of(section));
     }
 
     private static Description of(
-            List<HasMetadata> objects,
-            Function<String, List<HasMetadata>> manifests,
-            Project project,
-            Optional<Path> file) {
-        List<PodSet> sets =
-                objects.stream().flatMap(object -> PodSet.of(object).stream()).toList();
-        if (sets.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--system: the manifests have no StatefulSet or Deployment; if an operator creates them, attach with --system statefulset/NAME");
+            List<PodSet> sets, Subject.Installation installation, Project project, Optional<Setting> given) {
+        if (sets.isEmpty() && given.map(SelectedPods::in).orElse(List.of()).isEmpty()) {
+            throw new IllegalArgumentException("--system: the manifests have "
+                    + Manifests.withoutWorkload(installation.objects().apply(Subject.SOME_NAMESPACE))
+                    + "; if an operator creates the pods, choose them with the setting pods");
         }
-        Map<String, Controller> controllers = sets.stream()
-                .map(PodSet::controller)
+        Setting section = given.orElseGet(() -> inAnnotation(sets, project));
+        List<SelectedPods> selected = SelectedPods.in(section);
+        Map<String, Controller> controllers = Stream.concat(
+                        sets.stream().map(PodSet::controller), selected.stream().map(SelectedPods::controller))
                 .collect(Collectors.toMap(Controller::name, Function.identity(), (one, other) -> {
                     throw new IllegalArgumentException(
                             "--system: " + one + " and " + other + " must have different names");
                 }));
-        Setting section = file.map(named -> inFile(named, project)).orElseGet(() -> inAnnotation(sets, project));
         Optional<Setting> service = section.get(SERVICE);
         Setting entered = section.get("groups")
                 .flatMap(groups -> section.get("entry", Setting::text).flatMap(groups::get))
                 .orElse(section);
-        if (service.isPresent() && entered.get("leader").isPresent()) {
-            throw service.get().wrong("cannot be combined with leader, because the Service decides which pod answers");
+        if (service.isPresent()
+                && entered.get("leader")
+                        .filter(leader ->
+                                !leader.hasEntries() || leader.get("label").isEmpty())
+                        .isPresent()) {
+            throw service.get()
+                    .wrong(
+                            "cannot be combined with leader, unless that is a label, because the Service decides which pod answers");
         }
-        ForeignServices settings = new ForeignServices(
-                section.without(SERVICE).without(RESET),
-                sets.stream().map(PodSet::outline).toList());
+        List<ForeignServices.Outline> outlines = Stream.concat(
+                        sets.stream().map(PodSet::outline), selected.stream().map(SelectedPods::outline))
+                .toList();
+        SecretLogin login =
+                new SecretLogin(section.without(SERVICE).without(RESET).without(SelectedPods.KEY));
+        ForeignServices settings = new ForeignServices(login.withPlaceholders(), outlines);
         return new Description(
                 settings,
                 new Subject(
-                        manifests,
+                        installation,
                         settings.members(),
                         controllers,
                         DataMounts.of(sets, settings::data),
                         service.map(Setting::text),
                         section.get(RESET).map(Description::command),
                         settings.startsWithin().orElse(TO_START),
-                        settings.guarantees()));
+                        settings.guarantees(),
+                        secrets -> login.namesSecrets()
+                                ? login.parse(secrets, filled -> new ForeignServices(filled, outlines))
+                                : settings),
+                login.namesSecrets());
     }
 
     private static List<String> command(Setting reset) {

@@ -1,15 +1,22 @@
 package dev.faultline.kubernetes.internal.system;
 
+import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ShortProcess;
+import dev.faultline.kubernetes.internal.pods.Api;
+import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Renders a chart with the program {@code helm}, which does not contact the cluster for that. */
+/** Renders a chart with the program {@code helm}. It does not contact the cluster, and is told about it by options. */
 final class Helm {
     private static final Duration TO_RENDER = Duration.ofMinutes(1);
 
@@ -20,8 +27,36 @@ final class Helm {
                 || path.toString().endsWith(".tgz");
     }
 
+    /** The options that tell helm the cluster's version and its kinds of object. An API that does not answer is left out. */
+    static List<String> capabilities(KubernetesClient client) {
+        List<String> versions = Stream.concat(
+                        Stream.of("v1"),
+                        client.getApiGroups().getGroups().stream()
+                                .flatMap(group -> group.getVersions().stream())
+                                .map(GroupVersionForDiscovery::getGroupVersion))
+                .toList();
+        List<String> served = AllAtOnce.map(versions, version -> kinds(client, version));
+        return List.of(
+                "--kube-version",
+                client.getKubernetesVersion().getGitVersion(),
+                "--api-versions",
+                String.join(",", served));
+    }
+
+    private static String kinds(KubernetesClient client, String version) {
+        try {
+            return Stream.ofNullable(Api.withoutRetries(client).getApiResources(version))
+                    .flatMap(list -> list.getResources().stream())
+                    .filter(resource -> !resource.getName().contains("/"))
+                    .map(resource -> "," + version + "/" + resource.getKind())
+                    .collect(Collectors.joining("", version, ""));
+        } catch (KubernetesClientException e) {
+            return version;
+        }
+    }
+
     /** The manifests of a release that is named after the chart's directory. */
-    static String render(Path chart, List<Path> values, String namespace) {
+    static String render(Path chart, List<Path> values, List<String> capabilities, String namespace) {
         List<String> command = new ArrayList<>(List.of(
                 "helm",
                 "template",
@@ -30,6 +65,7 @@ final class Helm {
                 "--namespace",
                 namespace,
                 "--include-crds"));
+        command.addAll(capabilities);
         for (Path file : values) {
             if (!Files.isRegularFile(file)) {
                 throw new IllegalArgumentException("--values: file not found: " + file);
@@ -45,8 +81,9 @@ final class Helm {
                         .filter(line -> line.startsWith("Error"))
                         .findFirst()
                         .orElse("");
-                throw new IllegalArgumentException(
-                        chart + ": helm template " + new Shell.Result(helm.exit(), "", error).summary(TO_RENDER));
+                throw new IllegalArgumentException(chart + ": helm template "
+                        + new Shell.Result(helm.exit(), "", error).summary(TO_RENDER)
+                        + (error.contains("dependenc") ? "" : "; give the values that the chart needs with --values"));
             }
             return helm.out();
         } catch (IOException e) {

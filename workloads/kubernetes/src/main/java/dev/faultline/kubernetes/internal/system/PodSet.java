@@ -1,16 +1,24 @@
 package dev.faultline.kubernetes.internal.system;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.Templates;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,44 +34,48 @@ record PodSet(
         Container main,
         List<String> sidecars,
         Map<String, String> labels) {
-    private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
-    /** Empty for an object of another kind. */
-    static Optional<PodSet> of(HasMetadata object) {
-        if (object instanceof StatefulSet set && set.getSpec() != null) {
-            int first = Optional.ofNullable(set.getSpec().getOrdinals())
-                    .map(ordinals -> ordinals.getStart())
-                    .orElse(0);
-            return Optional.of(of(
-                    object,
-                    Controller.Kind.STATEFULSET,
-                    set.getSpec().getTemplate(),
-                    set.getSpec().getReplicas(),
-                    first));
+    /** The StatefulSets and Deployments among these objects. */
+    static List<PodSet> among(List<HasMetadata> objects) {
+        List<PodSet> sets = new ArrayList<>();
+        for (HasMetadata object : objects) {
+            if (object instanceof StatefulSet set && set.getSpec() != null) {
+                StatefulSetSpec spec = set.getSpec();
+                int first = Optional.ofNullable(spec.getOrdinals())
+                        .map(StatefulSetOrdinals::getStart)
+                        .orElse(0);
+                int count = least(set, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
+                sets.add(of(set, Controller.Kind.STATEFULSET, spec.getSelector(), count, first));
+            } else if (object instanceof Deployment deployment && deployment.getSpec() != null) {
+                DeploymentSpec spec = deployment.getSpec();
+                int count = least(deployment, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
+                sets.add(of(deployment, Controller.Kind.DEPLOYMENT, spec.getSelector(), count, 1));
+            }
         }
-        if (object instanceof Deployment deployment && deployment.getSpec() != null) {
-            return Optional.of(of(
-                    object,
-                    Controller.Kind.DEPLOYMENT,
-                    deployment.getSpec().getTemplate(),
-                    deployment.getSpec().getReplicas(),
-                    1));
-        }
-        return Optional.empty();
+        return sets;
+    }
+
+    /** Of a workload with an autoscaler, only the pods that it always has can be nodes. */
+    private static Optional<Integer> least(HasMetadata workload, List<HasMetadata> objects) {
+        KubernetesSerialization json = new KubernetesSerialization();
+        return objects.stream()
+                .filter(object -> object.getKind().equals("HorizontalPodAutoscaler"))
+                .map(autoscaler -> json.convertValue(autoscaler, JsonNode.class).path("spec"))
+                .filter(spec -> spec.at("/scaleTargetRef/kind").asText().equals(workload.getKind())
+                        && spec.at("/scaleTargetRef/name")
+                                .asText()
+                                .equals(workload.getMetadata().getName()))
+                .map(spec -> Math.max(1, spec.path("minReplicas").asInt(1)))
+                .findFirst();
     }
 
     private static PodSet of(
-            HasMetadata object,
-            Controller.Kind kind,
-            @Nullable PodTemplateSpec template,
-            @Nullable Integer replicas,
-            int first) {
+            HasMetadata object, Controller.Kind kind, @Nullable LabelSelector selector, int replicas, int first) {
         String name = object.getMetadata().getName();
-        Optional<String> chosen = Optional.ofNullable(template)
-                .map(PodTemplateSpec::getMetadata)
-                .map(metadata -> metadata.getAnnotations().get(DEFAULT_CONTAINER));
-        List<Container> containers = Optional.ofNullable(template)
-                .map(PodTemplateSpec::getSpec)
+        Optional<PodTemplateSpec> template = Templates.of(object);
+        Optional<String> chosen = template.map(PodTemplateSpec::getMetadata)
+                .map(metadata -> metadata.getAnnotations().get(Controller.DEFAULT_CONTAINER));
+        List<Container> containers = template.map(PodTemplateSpec::getSpec)
                 .map(PodSpec::getContainers)
                 .orElse(List.of());
         Container main = containers.stream()
@@ -75,7 +87,7 @@ record PodSet(
         main.getEnv().stream()
                 .filter(variable -> variable.getName() != null && variable.getValue() != null)
                 .forEach(variable -> Secrets.addSetting(variable.getName(), variable.getValue()));
-        List<String> pods = IntStream.range(first, first + Objects.requireNonNullElse(replicas, 1))
+        List<String> pods = IntStream.range(first, first + replicas)
                 .mapToObj(number -> name + "-" + number)
                 .toList();
         List<Integer> ports = main.getPorts().stream()
@@ -85,15 +97,14 @@ record PodSet(
                 .toList();
         return new PodSet(
                 object,
-                new Controller(kind, name, main.getName()),
+                new Controller(kind, name, main.getName(), Objects.requireNonNullElseGet(selector, LabelSelector::new)),
                 new ForeignServices.Outline(name, main.getImage(), pods, ports),
                 main,
                 containers.stream()
                         .map(Container::getName)
                         .filter(other -> other != null && !other.equals(main.getName()))
                         .toList(),
-                Optional.ofNullable(template)
-                        .map(PodTemplateSpec::getMetadata)
+                template.map(PodTemplateSpec::getMetadata)
                         .map(ObjectMeta::getLabels)
                         .orElse(Map.of()));
     }

@@ -1,54 +1,88 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
+import dev.faultline.compose.internal.init.Observer;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.Subject;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
+import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.safety.Contexts;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Guesses the settings of manifests. It describes each workload as a Compose service, and applies the rules for Compose files. */
+/** The settings that {@code init} writes for manifests. */
 public final class SettingsDraft {
     private static final Pattern MANIFEST = Pattern.compile("(?m)^\\{?\\s?\"?apiVersion\"?:");
-    private static final Pattern PASSWORD = Pattern.compile("(?i).*(PASSWORD|TOKEN|SECRET).*");
-    private static final Pattern REDIS_PASSWORD = Pattern.compile("--requirepass\\s+(\"[^\"]*\"|'[^']*'|\\S+)");
+    private static final Pattern USER = Pattern.compile("(?m)^user: \"?\\$\\{(\\w+)}\"?");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{(\\w+)}");
 
+    /** Charts usually do this in scripts, which cover every configuration and so prove nothing. */
+    private static final Pattern SETUP = Pattern.compile(
+            "To do: (add the setting once, with a command that connects the servers of \\S+) init found no container that does this\\.");
+
+    private static final Pattern PASSWORD = Pattern.compile("password: \\{service: (.*), variable: (\\w+)}");
+
+    /** Manifests do not show which pods an operator will create. */
+    private static final String FOR_OPERATOR = """
+        # An operator creates the pods of %s, so its documentation has the values for these settings.
+        pods:
+          # Fill in the labels of the servers' pods, and their number.
+          db: {selector: "app=%s", count: 3}
+        # Fill in the label of the leader's pod, or remove this setting.
+        leader: {label: role=primary}
+        # Fill in your client and its port. A login can come from a Secret, as in password: {secret: NAME, key: password}.
+        client: [./my-client, "{host}", "{port}"]
+        port: 8080
+        """;
+
+    private final Path path;
+    private final Project project;
     private final List<HasMetadata> objects;
+    private final List<PodSet> sets;
+    private final AsCompose compose;
 
-    private SettingsDraft(List<HasMetadata> objects) {
-        this.objects = objects;
+    private SettingsDraft(Path path, List<Path> values, List<String> capabilities) {
+        this.path = path;
+        this.project = Description.project(path, Map.of());
+        this.objects = Manifests.read(path, values, capabilities, Subject.SOME_NAMESPACE);
+        this.sets = PodSet.among(objects).stream()
+                .filter(set -> !set.outline().replicas().isEmpty())
+                .toList();
+        this.compose = new AsCompose(objects, sets);
     }
 
     /** Whether the path is a manifest, a directory or a packed chart, and so is no Compose file. */
-    public static boolean appliesTo(Path path) throws IOException {
+    public static boolean appliesTo(Path path) {
         return Files.isDirectory(path)
                 || (Files.isRegularFile(path)
                         && (Helm.isChart(path)
-                                || MANIFEST.matcher(Files.readString(path, StandardCharsets.ISO_8859_1))
-                                        .find()));
+                                || MANIFEST.matcher(content(path)).find()));
+    }
+
+    private static String content(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the path leads to manifests that have their settings beside them. */
+    public static boolean existsFor(Path path) {
+        return Files.exists(Manifests.settingsOf(path)) && appliesTo(path);
     }
 
     /**
@@ -57,162 +91,110 @@ public final class SettingsDraft {
      * @throws IllegalArgumentException in one line if the manifests cannot be read or the file exists
      */
     public static Path write(Path path, List<Path> values) throws IOException {
-        Path file =
-                Files.isDirectory(path) ? path.resolve(Manifests.SETTINGS) : path.resolveSibling(Manifests.SETTINGS);
+        Path file = Manifests.settingsOf(path);
         if (Files.exists(file)) {
             throw new IllegalArgumentException(file + ": already exists");
         }
-        Project project = new Project(
-                Description.nameOf(path),
-                Objects.requireNonNull(file.toAbsolutePath().getParent()),
-                Map.of());
-        String text = new SettingsDraft(Manifests.read(path, values, Subject.SOME_NAMESPACE)).text(path, project);
-        return Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+        return Files.writeString(
+                file, new SettingsDraft(path, values, List.of()).guessed(), StandardOpenOption.CREATE_NEW);
     }
 
-    private String text(Path path, Project project) {
-        List<PodSet> sets =
-                objects.stream().flatMap(object -> PodSet.of(object).stream()).toList();
-        if (sets.isEmpty()) {
-            throw new IllegalArgumentException(path + ": has no StatefulSet or Deployment");
+    private String guessed() {
+        if (!sets.isEmpty()) {
+            return finished(ForeignServices.draft(compose.text(), compose.copyable(), project));
         }
-        KubernetesSerialization json = new KubernetesSerialization();
-        Map<String, Map<String, Object>> services = new LinkedHashMap<>();
-        sets.forEach(set -> services.put(set.controller().name(), service(set)));
-        String mentions = json.asJson(services);
-        sets.forEach(set -> Objects.requireNonNull(services.get(set.controller().name()))
-                .put("networks", Map.of("default", Map.of("aliases", hostNames(set, mentions)))));
-        String draft = ForeignServices.draft(json.asJson(Map.of("services", services)), project)
-                .replaceAll("(?m)^  ", "")
-                .replaceAll("password: \\{service: .*, variable: (\\w+)}", "password: \\${$1}");
-        return draft
-                + entryService(draft, sets, project)
+        return objects.stream()
+                .filter(GenericKubernetesResource.class::isInstance)
+                .findFirst()
+                .map(custom -> FOR_OPERATOR.formatted(
+                        Api.title(custom), custom.getMetadata().getName()))
+                .orElseThrow(this::noWorkloads);
+    }
+
+    private IllegalArgumentException noWorkloads() {
+        return new IllegalArgumentException(path + ": has " + Manifests.withoutWorkload(objects)
+                + (Helm.isChart(path)
+                        ? "; enable a workload with --values"
+                        : "; name the manifests of a workload that has replicas, or write the setting pods by hand"));
+    }
+
+    /** Variables of pods do not exist where Faultline runs. */
+    private String withSecrets(String draft) {
+        String text = USER.matcher(draft)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        "user: " + compose.inSecret(found.group(1)).orElse("${" + found.group(1) + "}")));
+        return text
+                + VARIABLE.matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                        .distinct()
+                        .map(name -> "# To do: set the variable " + name + " in your environment"
+                                + compose.inSecret(name)
+                                        .map(source -> ", to the value of " + source)
+                                        .orElse("") + ".\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** Turns the lines of a Compose section into the settings file. */
+    private String finished(String section) {
+        String draft = PASSWORD.matcher(SETUP.matcher(section.replaceAll("(?m)^  ", ""))
+                        .replaceAll("Unless the pods do this by themselves, $1"))
+                .replaceAll(found ->
+                        Matcher.quoteReplacement("password: " + compose.password(found.group(1), found.group(2))));
+        return withSecrets(draft)
+                + compose.entryService(draft, project)
                         .map(name -> "service: " + name + "  # Guess: clients connect through this Service.\n")
                         .orElse("");
     }
 
-    private Map<String, Object> service(PodSet set) {
-        Container main = set.main();
-        Map<String, Object> service = new LinkedHashMap<>();
-        service.put("image", main.getImage());
-        service.put("scale", set.outline().replicas().size());
-        service.put("environment", environment(main));
-        // A sidecar such as Sentinel shows that the pods fail over.
-        service.put("labels", Map.of("sidecars", String.join(" ", set.sidecars())));
-        service.put(
-                "expose",
-                Stream.concat(set.outline().ports().stream(), targetPorts(set))
-                        .distinct()
-                        .toList());
-        String command = Stream.concat(main.getCommand().stream(), main.getArgs().stream())
-                .collect(Collectors.joining(" "));
-        if (!command.isEmpty()) {
-            service.put(
-                    "command",
-                    List.of(REDIS_PASSWORD
-                            .matcher(command)
-                            .replaceAll(Matcher.quoteReplacement("--requirepass " + reference("REDIS_PASSWORD")))));
-        }
-        Optional.ofNullable(main.getReadinessProbe())
-                .map(Probe::getHttpGet)
-                .ifPresent(get -> service.put(
-                        "healthcheck",
-                        Map.of("test", "curl http://localhost" + Objects.requireNonNullElse(get.getPath(), "/"))));
-        return service;
-    }
+    /** The settings that {@code init --observe} writes, and the system that it deploys in order to do so. */
+    public static final class Observed {
+        private final SettingsDraft draft;
+        private final Observer observer;
+        private final SystemUnderTest trial;
 
-    /** A secret becomes a reference to a variable of the same name, so that its value is not copied into the settings. */
-    private Map<String, String> environment(Container container) {
-        Map<String, String> variables = new TreeMap<>();
-        container.getEnvFrom().forEach(source -> {
-            if (source.getConfigMapRef() != null) {
-                variables.putAll(configMap(source.getConfigMapRef().getName()));
+        /** @param paths the user's candidates for the client's request */
+        public Observed(SystemRequest request, List<String> paths) {
+            Path path = Path.of(request.system());
+            List<String> capabilities = request.capabilities(Optional.of(Contexts.client(request.choice())));
+            draft = new SettingsDraft(path, request.values(), capabilities);
+            if (draft.sets.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--observe: needs a StatefulSet or Deployment, and " + path + " has none");
             }
-            if (source.getSecretRef() != null) {
-                named(Secret.class, source.getSecretRef().getName())
-                        .flatMap(secret -> Stream.concat(
-                                secret.getData().keySet().stream(), secret.getStringData().keySet().stream()))
-                        .forEach(name -> variables.put(name, reference(name)));
-            }
-        });
-        container.getEnv().forEach(variable -> variables.put(variable.getName(), value(variable)));
-        variables.replaceAll(
-                (name, value) -> PASSWORD.matcher(name).matches() && !value.isEmpty() ? reference(name) : value);
-        return variables;
-    }
-
-    private String value(EnvVar variable) {
-        if (variable.getValueFrom() == null) {
-            return Objects.requireNonNullElse(variable.getValue(), "");
+            observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
+            Setting section = ForeignServices.parse(observer.trial(true), path.toString(), draft.project);
+            trial = request.build(client ->
+                    Description.ofFiles(path, request.values(), capabilities, Optional.of(section), draft.project));
+            Map<String, String> lacking = trial.ownProvider().orElseThrow().lacking(List.of("pause", "kill"));
+            Stream.of("pause", "kill").filter(lacking::containsKey).findFirst().ifPresent(kind -> {
+                throw new IllegalArgumentException("--observe: needs the fault " + kind + ", but " + lacking.get(kind));
+            });
         }
-        return Optional.ofNullable(variable.getValueFrom().getConfigMapKeyRef())
-                .map(key -> configMap(key.getName()).get(key.getKey()))
-                .orElseGet(() -> reference(variable.getName()));
-    }
 
-    private static String reference(String name) {
-        return "${" + name + "}";
-    }
+        public Observer observer() {
+            return observer;
+        }
 
-    private Map<String, String> configMap(String name) {
-        return named(ConfigMap.class, name).findFirst().map(ConfigMap::getData).orElse(Map.of());
-    }
+        public SystemUnderTest trial() {
+            return trial;
+        }
 
-    private <T extends HasMetadata> Stream<T> named(Class<T> kind, String name) {
-        return all(kind).filter(object -> object.getMetadata().getName().equals(name));
-    }
+        public Path file() {
+            return Manifests.settingsOf(draft.path);
+        }
 
-    private <T extends HasMetadata> Stream<T> all(Class<T> kind) {
-        return objects.stream().filter(kind::isInstance).map(kind::cast);
-    }
+        public String text() {
+            return draft.finished(observer.section());
+        }
 
-    private Stream<Service> servicesOf(PodSet set) {
-        return all(Service.class)
-                .filter(service -> service.getSpec() != null
-                        && !service.getSpec().getSelector().isEmpty())
-                .filter(service -> set.labels()
-                        .entrySet()
-                        .containsAll(service.getSpec().getSelector().entrySet()));
-    }
-
-    private Stream<Integer> targetPorts(PodSet set) {
-        return servicesOf(set)
-                .flatMap(service -> service.getSpec().getPorts().stream())
-                .filter(port -> port.getProtocol() == null || port.getProtocol().equals("TCP"))
-                .flatMap(port -> Stream.ofNullable(
-                        port.getTargetPort() == null
-                                ? port.getPort()
-                                : port.getTargetPort().getIntVal()));
-    }
-
-    /** The names of its Services, and the longer forms that the workloads use, such as {@code db-0.db.shop.svc}. */
-    private List<String> hostNames(PodSet set, String mentions) {
-        return servicesOf(set)
-                .map(service -> service.getMetadata().getName())
-                .flatMap(name -> Stream.concat(
-                        Stream.of(name),
-                        Pattern.compile("(?<![\\w.-])(?:[a-z0-9-]+-\\d+\\.)?" + Pattern.quote(name)
-                                        + "(?:\\.[a-z0-9-]+){0,4}(?![\\w.-])")
-                                .matcher(mentions)
-                                .results()
-                                .map(MatchResult::group)))
-                .distinct()
-                .toList();
-    }
-
-    /** The clients of a Deployment use its Service. Those of a StatefulSet usually choose a pod, and the test needs that too. */
-    private Optional<String> entryService(String draft, List<PodSet> sets, Project project) {
-        Setting settings = ForeignServices.parse(draft.replace("$", "$$"), Manifests.SETTINGS, project);
-        Setting entry = settings.get("entry", name -> settings.need("groups").need(name.text()))
-                .orElse(settings);
-        List<String> nodes = entry.need("nodes").texts();
-        return sets.stream()
-                .filter(set -> entry.get("leader").isEmpty()
-                        && nodes.equals(List.of(set.controller().name())))
-                .filter(set -> set.controller().kind() == Controller.Kind.DEPLOYMENT)
-                .flatMap(this::servicesOf)
-                .filter(service -> !"None".equals(service.getSpec().getClusterIP()))
-                .map(service -> service.getMetadata().getName())
-                .findFirst();
+        /** Writes the file, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */
+        public boolean save() throws IOException {
+            if (Files.exists(file()) && !Files.readString(file()).equals(draft.guessed())) {
+                return false;
+            }
+            Files.writeString(file(), text());
+            return true;
+        }
     }
 }

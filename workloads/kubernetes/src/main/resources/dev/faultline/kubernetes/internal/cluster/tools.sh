@@ -1,22 +1,31 @@
 #!/bin/bash
-# The command of each container that Faultline starts from its tools image. It serves SSH to the holder of one key.
-#   relay PORT KEY                      in a pod of its own, without privileges
-#   network PORT KEY SILENCE PORTS      in a pod of the system, whose TCP ports are PORTS; it also runs Toxiproxy
-#   process PORT KEY SILENCE CONTAINER  among the processes of the container with that id
-#   limits PORT KEY SILENCE CONTAINER   the same with privileges; /run/faultline/cpu and memory lead to that container's cgroup
-#   disk PORT KEY SILENCE STORE MOUNT   with privileges; it mounts the fault-injecting file system
-# All but the relay remove their faults on SIGTERM, or after SILENCE seconds without a heartbeat.
-role=$1 port=$2 key=$3 silence=$4
+# The command of each container that Faultline starts from its tools image. It serves SSH to the holder of one key, on the first
+# of PORTS that is free.
+#   relay PORTS KEY                       in a pod of its own, without privileges
+#   network PORTS KEY SILENCE SERVED     in a pod of the system, whose TCP ports are SERVED; it also runs Toxiproxy
+#   process PORTS KEY SILENCE CONTAINER  among the processes of the container with that id
+#   limits PORTS KEY SILENCE CONTAINER   the same with privileges; /run/faultline/cpu and memory lead to that container's cgroup
+#   disk PORTS KEY SILENCE STORE MOUNT   with privileges; it mounts the fault-injecting file system
+# All but the relay remove their faults on SIGTERM, or after SILENCE seconds without a heartbeat. They exit with 0 only if
+# that has worked. With a SILENCE of 0 they do nothing else, and so remove the faults of a container that was killed. The role limits
+# then needs the commands that restore the limits, as a further argument.
+role=$1 candidates=$2 key=$3 silence=$4
 home=/tmp/faultline
 
+in_use() { [ -n "$(ss -Htuln "sport = :$1")" ]; }
+
 serve() {
+    local port
+    for port in $candidates; do
+        in_use "$port" || break
+    done
     mkdir -m 700 $home
     echo "$key" > $home/authorized_keys
     ssh-keygen -q -t ed25519 -N '' -C faultline -f $home/host_key || exit
     grep -v '^\(Port\|HostKey\) ' /etc/ssh/sshd_config > $home/sshd_config
     /usr/sbin/sshd -e -p "$port" -o HostKey=$home/host_key -o AuthorizedKeysFile=$home/authorized_keys -o StrictModes=no \
         -o AllowTcpForwarding=local -o PidFile=none -o LogLevel=ERROR -f $home/sshd_config || exit
-    echo "host key: $(cat $home/host_key.pub)"
+    echo "port $port, host key: $(cat $home/host_key.pub)"
 }
 
 await_silence() {
@@ -31,12 +40,18 @@ await_silence() {
 
 # Rules belong to the pod, and would outlive this container.
 remove_rules() {
+    local table rules
     for table in mangle nat; do
-        rules=$(iptables -w -t $table -S)
-        printf '*%s\n%s\n%s\n%s\nCOMMIT\n' $table \
-            "$(sed -n '/-j FAULTLINE_/s/^-A/-D/p' <<< "$rules")" \
-            "$(sed -n 's/^-N FAULTLINE_/-F FAULTLINE_/p' <<< "$rules")" \
-            "$(sed -n 's/^-N FAULTLINE_/-X FAULTLINE_/p' <<< "$rules")" | iptables-restore --noflush -w 5
+        for _ in 1 2 3 4 5; do
+            rules=$(iptables -w -t $table -S) || continue
+            [[ $rules == *FAULTLINE_* ]] || continue 2
+            printf '*%s\n%s\n%s\n%s\nCOMMIT\n' $table \
+                "$(sed -n '/-j FAULTLINE_/s/^-A/-D/p' <<< "$rules")" \
+                "$(sed -n 's/^-N FAULTLINE_/-F FAULTLINE_/p' <<< "$rules")" \
+                "$(sed -n 's/^-N FAULTLINE_/-X FAULTLINE_/p' <<< "$rules")" | iptables-restore --noflush -w 5
+        done
+        echo "cannot remove the firewall rules of the table $table"
+        return 1
     done
     ip route flush proto 147
     echo "removed the firewall rules"
@@ -50,11 +65,13 @@ outlast_system() {
 }
 
 resume_processes() {
-    for pid in $(faultline-guest processes | cut -d ' ' -f 1); do
-        kill -CONT "$pid"
-        faultline-clock reset "$pid"
-    done
-    echo "resumed the processes and reset their clocks"
+    local pid processes failed=0
+    processes=$(faultline-guest processes) || failed=1
+    while read -r pid _; do
+        { kill -CONT "$pid" && faultline-clock reset "$pid"; } || [ ! -e "/proc/$pid/exe" ] || failed=1
+    done <<< "$processes"
+    ((failed)) || echo "resumed the processes and reset their clocks"
+    return $failed
 }
 
 # Usage: link_cgroup CONTROLLER CONTAINER. With cgroup v1, a container sees only its own cgroup until it mounts the hierarchy.
@@ -90,7 +107,15 @@ relay)
 network)
     read -ra ports <<< "$5"
     echo none > /run/faultline/guest
-    trap remove_rules EXIT
+    faultline-trial rules > /dev/null # This selects the backend of iptables that the kernel supports.
+    trap 'remove_rules; exit $?' EXIT
+    ((silence)) || exit
+    for port in 7470 7471 8474; do
+        if in_use $port; then
+            echo "the pod uses the port $port, which Faultline needs; give it another port"
+            exit
+        fi
+    done
     trap 'outlast_system "${ports[@]}"; exit' TERM
     trap exit USR1
     remove_rules > /dev/null
@@ -100,7 +125,8 @@ network)
     ;;
 process)
     echo "$5" > /run/faultline/guest
-    trap resume_processes EXIT
+    trap 'resume_processes; exit $?' EXIT
+    ((silence)) || exit
     trap exit TERM USR1
     serve
     await_silence
@@ -112,8 +138,10 @@ limits)
     for file in /run/faultline/{cpu/cpu.{max,cfs_quota_us},memory/memory.{max,limit_in_bytes}}; do
         [ ! -e "$file" ] || echo "echo '$(cat "$file")' > $file"
     done > /run/faultline/unlimit
+    ((silence)) || echo "$6" > /run/faultline/unlimit
     # This script is part of a command line, so a pkill for the reader's full name must not find that name here.
-    trap 'sh /run/faultline/unlimit; pkill -KILL -f ^/opt/faultline/faultline-greedy' EXIT
+    trap 'pkill -KILL -f ^/opt/faultline/faultline-greedy; sh -e /run/faultline/unlimit; exit $?' EXIT
+    ((silence)) || exit
     trap exit TERM USR1
     serve
     await_silence

@@ -19,8 +19,20 @@ call() {
     status=${reply##*$'\n'}
 }
 
-# send PATH JSON_PATCH
-send() { call "$1" --request PATCH --header 'Content-Type: application/json-patch+json' --data "$2"; }
+# send PATH PATCH
+send() {
+    local type=json-patch
+    [[ $2 != '{'* ]] || type=strategic-merge-patch
+    call "$1" --request PATCH --header "Content-Type: application/$type+json" --data "$2"
+}
+
+# obsolete PATH PATCH: whether the object is gone, or fails a test of the patch. A policy's denial has the status of a failed test.
+obsolete() {
+    call "$1"
+    [[ $status == 404 ]] || { [[ $status == 200 ]] && jq --exit-status --argjson patch "$2" '. as $object | $patch
+        | if type == "object" then [{op: "test", path: "/metadata/uid", value: .metadata.uid}] else . end
+        | any(.op == "test" and .value != (.path as $path | $object | getpath($path | split("/")[1:])))' <<< "$body" > /dev/null; }
+}
 
 # values KEY_PATTERN: the values of the ConfigMap in body.
 values() { sed -n "s/^    \"$1\": \"\\(.*\\)\",\\{0,1\\}\$/\\1/p" <<< "$body"; }
@@ -32,13 +44,14 @@ move() {
     [[ $status == 200 ]]
 }
 
-# Fails if a record has to be sent again. 404 and 422 mean that the change no longer exists.
+# Fails if a record has to be sent again.
 undo_all() {
     local path patch description failed=0
     while read -r path patch description; do
-        send "$path" "$(base64 -d <<< "$patch")"
+        patch=$(base64 -d <<< "$patch")
+        send "$path" "$patch"
         echo "$description: HTTP status $status"
-        [[ $status == @(200|404|422) ]] || failed=1
+        [[ $status == 200 ]] || obsolete "$path" "$patch" || failed=1
     done < <(values 'undo-[0-9]*' | tac)
     return $failed
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
 import dev.faultline.kubernetes.internal.pods.Controller;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -99,7 +100,8 @@ class ServiceAddressTest {
 
     @Test
     void theClientsServiceMaySelectOnlyPodsOfTheTest() {
-        List<Controller> named = List.of(new Controller(Controller.Kind.STATEFULSET, "db", "main"));
+        List<Controller> named =
+                List.of(new Controller(Controller.Kind.STATEFULSET, "db", "main", new LabelSelector()));
         Service service = service("db", "10.96.0.9", "db");
         Pod own = pod("db-0", "db")
                 .edit()

@@ -3,14 +3,19 @@ package dev.faultline.kubernetes.internal.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The guards that need no cluster. */
 class GuardsTest {
@@ -123,12 +128,82 @@ class GuardsTest {
     }
 
     @Test
+    void anOperatorsAttachedPodKeepsItsImage() {
+        List<HasMetadata> pod = objects(
+                "---\n{apiVersion: v1, kind: Pod, metadata: {name: db, ownerReferences: [{kind: Cluster}]}, spec: {}}");
+
+        assertThat(Restrictions.of(pod, true))
+                .containsKeys("kill", "restart")
+                .doesNotContainKeys("pod-delete", "pause");
+    }
+
+    @Test
+    void aLivenessProbeCouldPullAMovedTagUnderAnyFault() {
+        String pod = "containers: [{image: 'db:1', imagePullPolicy: Always%s}]";
+
+        assertThat(Restrictions.of(workload("Deployment", "", "", pod.formatted("")), true))
+                .containsKey("pressure")
+                .doesNotContainKey("pause");
+        assertThat(Restrictions.of(
+                        workload("Deployment", "", "", pod.formatted(", livenessProbe: {periodSeconds: 1}")), true))
+                .containsKey("pause");
+    }
+
+    @Test
     void aPodThatSharesNamespacesWithItsNodeGetsNoFaultInside() {
         for (String setting : List.of("hostNetwork: true", "hostPID: true")) {
             assertThat(Restrictions.of(workload("Deployment", "", "", setting), false))
                     .containsKeys("partition", "kill", "clock")
                     .doesNotContainKey("pod-delete");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db:1, Always, true, true",
+        "db:latest, IfNotPresent, false, true",
+        "db, Never, false, false",
+        "db:1, IfNotPresent, false, false",
+        "db@sha256:1, Always, false, false"
+    })
+    void anAttachedPodIsNotRestartedIfItsTagMayHaveMoved(String image, String policy, boolean kill, boolean deletion) {
+        String pod = "containers: [{image: '" + image + "', imagePullPolicy: " + policy + "}]";
+
+        Map<String, String> refused = Restrictions.of(workload("Deployment", "", "", pod), true);
+
+        assertThat(List.of(refused.containsKey("kill"), refused.containsKey("pod-delete")))
+                .containsExactly(kill, deletion);
+        assertThat(Restrictions.of(
+                        workload("Deployment", "annotations: {" + Restrictions.FIXED_TAGS + ": 'true'}", "", pod),
+                        true))
+                .doesNotContainKeys("kill", "pod-delete");
+    }
+
+    @Test
+    void anAttachedPodWithoutAnOwnerIsNotDeleted() {
+        assertThat(Restrictions.of(objects("apiVersion: v1\nkind: Pod\nmetadata: {name: db}\nspec: {}"), true)
+                        .get("pod-delete"))
+                .contains("has no owner");
+    }
+
+    @Test
+    void aPortOfTheProbeIsRefusedByNumber() {
+        assertThat(Restrictions.of(
+                                workload("Deployment", "", "", "containers: [{ports: [{containerPort: 7471}]}]"), false)
+                        .get("partition"))
+                .contains("declares the port 7471");
+    }
+
+    @Test
+    void aCountThatSomethingElseHasChangedIsLeftAlone() {
+        Undo undo = Undo.replicas(workload("StatefulSet", "uid: u1", "", "").get(0), 3, 2);
+        BiPredicate<String, Integer> concerns = (uid, replicas) -> undo.concerns(YAML.convertValue(
+                workload("StatefulSet", "uid: " + uid, "replicas: " + replicas, "")
+                        .get(0),
+                JsonNode.class));
+
+        assertThat(List.of(concerns.test("u1", 2), concerns.test("u1", 5), concerns.test("u2", 2)))
+                .containsExactly(true, false, false);
     }
 
     @Test
@@ -142,12 +217,16 @@ class GuardsTest {
     }
 
     @Test
-    void thePrintedRoleGivesNoAccessToSecretsOrNodes() {
+    void thePrintedRoleGivesNoAccessToNodesAndCannotListSecrets() {
         Role role = YAML.unmarshal(Preflight.role(Optional.of("shop")));
         assertThat(role.getMetadata().getNamespace()).isEqualTo("shop");
         assertThat(role.getRules().stream().flatMap(rule -> rule.getResources().stream()))
                 .contains("pods/eviction")
-                .doesNotContain("*", "secrets", "nodes");
+                .doesNotContain("*", "nodes");
+        assertThat(role.getRules())
+                .filteredOn(rule -> rule.getResources().contains("secrets"))
+                .flatExtracting(PolicyRule::getVerbs)
+                .containsExactly("get");
     }
 
     @Test

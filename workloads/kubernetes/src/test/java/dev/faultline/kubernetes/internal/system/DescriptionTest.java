@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.internal.cluster.Subject;
 import dev.faultline.kubernetes.internal.pods.DataVolumes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
@@ -38,7 +40,7 @@ class DescriptionTest {
         if (!settings.isEmpty()) {
             Files.writeString(folder.resolve("faultline.yaml"), settings);
         }
-        return Description.ofFiles(folder, List.of(), Optional.empty(), Map.of());
+        return Description.ofFiles(folder, List.of(), List.of(), Optional.empty(), Map.of());
     }
 
     @Test
@@ -134,7 +136,7 @@ class DescriptionTest {
         String manifests = workload("StatefulSet", "etcd", 1, 2379, "")
                 + "{apiVersion: v1, kind: ConfigMap, metadata: {name: flags}}";
 
-        assertThat(read(manifests, CLIENT).subject().manifests().apply("any"))
+        assertThat(read(manifests, CLIENT).subject().installation().objects().apply("any"))
                 .extracting(HasMetadata::getKind)
                 .containsExactly("ConfigMap", "StatefulSet");
     }
@@ -144,6 +146,10 @@ class DescriptionTest {
         reset: []               | reset: must be a command
         prot: 1                 | faultline.yaml:2: x-faultline.prot
         nodes: [db]             | there is no service named db (etcd)
+        pods: {db: {selector: a b, count: 1}} | must be a label selector
+        pods: {db: {selector: a=b}}           | count is missing
+        leader: {label: role}   | must be a label with its value
+        password: {secret: a}   | key is missing
         backup: {}              | backup: is supported only in Compose files
         service: a\\nleader: b   | service: cannot be combined with leader
         """)
@@ -168,6 +174,47 @@ class DescriptionTest {
                 .isThrownBy(() -> read(manifest, CLIENT))
                 .withMessageContaining(complaint)
                 .withMessageNotContaining("\n");
+    }
+
+    @Test
+    void podsOfAnOperatorAreNodesBesideThoseOfWorkloads() throws IOException {
+        Description description = read(
+                workload("Deployment", "app", 1, 8080, ""),
+                CLIENT
+                        + "pods: {db: {selector: a=b, count: 2}}\nentry: app\ngroups: {app: {calls: db}, db: {port: 5432, leader: {label: role=primary}}}");
+
+        assertThat(description.subject().members())
+                .extracting(Topology.Member::name)
+                .containsExactly("app-1", "db-1", "db-2");
+    }
+
+    @Test
+    void onlyThePodsThatAnAutoscalerAlwaysKeepsAreNodes() throws IOException {
+        String autoscaler = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h},"
+                + " spec: {minReplicas: 2, scaleTargetRef: {kind: Deployment, name: app}}}";
+
+        assertThat(read(workload("Deployment", "app", 5, 8080, "") + autoscaler, CLIENT)
+                        .subject()
+                        .members())
+                .hasSize(2);
+    }
+
+    @Test
+    void aLoginFromASecretIsReadForEachRun() throws IOException {
+        Subject subject = read(
+                        workload("StatefulSet", "etcd", 1, 2379, ""),
+                        CLIENT + "user: root\npassword: {secret: login, key: word}")
+                .subject();
+
+        assertThat(subject.login()
+                        .apply(name -> Map.of("word", "of-the-first-" + name))
+                        .members())
+                .hasSameSizeAs(subject.members());
+
+        assertThat(Secrets.mask("of-the-first-login")).isEqualTo(Secrets.MASK);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> subject.login().apply(name -> Map.of("other", "x")))
+                .withMessageEndingWith("the Secret login has no key word (other)");
     }
 
     @Test

@@ -1,0 +1,99 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.safety.ManifestGuard;
+import dev.faultline.kubernetes.internal.safety.Watchdog;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Brings a run's pods up: it deploys the system or attaches to it, and starts Faultline's own pods.
+ *
+ * @param allowed what the manifests may have beyond the run's namespace
+ */
+record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowed, Diagnostics.Output output) {
+    private static final Duration NOTES_APART = Duration.ofSeconds(1);
+
+    /**
+     * Returns when the pods are ready. If that fails, nothing is left behind but the diagnostics.
+     *
+     * @param cluster makes the cluster of the ready pods
+     */
+    Cluster start(BiFunction<Site, List<Pod>, Cluster> cluster) {
+        try {
+            namespace.open();
+            PodWatch pods = namespace.keep(new PodWatch(namespace));
+            Diagnostics diagnostics = new Diagnostics(namespace, pods, subject, output);
+            try {
+                return start(pods, diagnostics, cluster);
+            } catch (RuntimeException e) {
+                diagnostics.storeLogs((pod, container) -> false);
+                throw e instanceof ProviderException failure ? diagnostics.explained(failure) : e;
+            }
+        } catch (RuntimeException e) {
+            try (namespace) {
+                throw e instanceof KubernetesClientException refusal
+                        ? new ProviderException("the Kubernetes API failed: " + Api.reason(refusal), e)
+                        : e;
+            }
+        }
+    }
+
+    private Cluster start(PodWatch pods, Diagnostics diagnostics, BiFunction<Site, List<Pod>, Cluster> cluster) {
+        List<HasMetadata> objects = subject.installation().objects().apply(namespace.name());
+        diagnostics.maskSecrets();
+        diagnostics.storeManifests(objects);
+        Optional<Installer> installer = namespace.attached()
+                ? Optional.empty()
+                : Optional.of(new Installer(
+                        namespace,
+                        subject,
+                        ManifestGuard.of(Optional.of(namespace.anywhere()), allowed, objects),
+                        objects));
+        installer.ifPresent(Installer::createPullSecrets);
+        List<String> pullSecrets =
+                pullSecrets(Stream.concat(objects.stream(), pods.all().stream().filter(subject::owns)));
+        OwnTraffic traffic = new OwnTraffic(namespace.client());
+        Watchdog watchdog = namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
+        Relay relay = new Relay(namespace, pods, watchdog.owner(), pullSecrets);
+
+        Runnable stopNotes = namespace.repeat(NOTES_APART, diagnostics::noteStuckPod);
+        List<Pod> ready;
+        try {
+            installer.ifPresent(Installer::createOthers);
+            ready = new Placement(pods, subject).awaitReady();
+        } finally {
+            stopNotes.run();
+        }
+        traffic.admit(watchdog.owner(), subject.ofNodes(), ready);
+        List<String> unmasked = diagnostics.maskSecrets();
+        if (!unmasked.isEmpty()) {
+            output.notes()
+                    .accept("warning: stored logs may show values of the Secrets " + String.join(" ", unmasked)
+                            + ", because your user may not read them; grant the role that doctor --role prints");
+        }
+        return cluster.apply(new Site(namespace, pods, relay, watchdog, diagnostics), ready);
+    }
+
+    /** A running pod also has those of its service account. */
+    private static List<String> pullSecrets(Stream<HasMetadata> objects) {
+        return objects.flatMap(object -> object instanceof ServiceAccount account
+                        ? account.getImagePullSecrets().stream()
+                        : Templates.spec(object).stream().flatMap(pod -> pod.getImagePullSecrets().stream()))
+                .map(LocalObjectReference::getName)
+                .filter(name -> name != null && !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,3 @@
+client: http://{host}:{port}/work
+service: web
+quorum: 1
