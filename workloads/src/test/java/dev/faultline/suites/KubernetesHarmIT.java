@@ -182,9 +182,14 @@ class KubernetesHarmIT {
     void a_killed_pod_gets_its_original_image_name_if_the_node_cannot_pull_the_other() throws Exception {
         startEtcd(text -> text);
         String byDigest = etcd.kubectl("get pod etcd-0 -o jsonpath={.status.containerStatuses[0].imageID}");
+        Harness run = attach(etcd.tester(directory), 30, """
+            {"atMillis": 2000, "holdMillis": 12000, "kind": "kill", "targets": ["n1"]}""");
+        await().atMost(PATIENCE)
+                .until(
+                        () -> etcd.ofPods("status.containerStatuses[0].state.waiting.reason"),
+                        "InvalidImageName"::equals);
         containerd("images rm " + byDigest);
         try {
-            Harness run = attach(etcd.tester(directory), 20, KILL);
 
             assertThat(run.exitCode()).as(run.output()).isZero();
             assertThat(etcd.kubectl("get events")).contains("ErrImageNeverPull");

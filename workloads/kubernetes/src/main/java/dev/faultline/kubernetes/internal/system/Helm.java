@@ -78,12 +78,16 @@ final class Helm {
             if (!helm.ok()) {
                 String error = helm.err()
                         .lines()
-                        .filter(line -> line.startsWith("Error"))
-                        .findFirst()
-                        .orElse("");
+                        .dropWhile(line -> !line.startsWith("Error"))
+                        .takeWhile(line -> !line.startsWith("Use --debug"))
+                        .map(String::strip)
+                        .collect(Collectors.joining(" "))
+                        .strip();
                 throw new IllegalArgumentException(chart + ": helm template "
                         + new Shell.Result(helm.exit(), "", error).summary(TO_RENDER)
-                        + (error.contains("dependenc") ? "" : "; give the values that the chart needs with --values"));
+                        + (error.contains("execution error")
+                                ? "; give the values that the chart needs with --values"
+                                : ""));
             }
             return helm.out();
         } catch (IOException e) {
