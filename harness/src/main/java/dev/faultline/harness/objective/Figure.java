@@ -99,13 +99,8 @@ public enum Figure implements Metric {
     BACKUP_RPO("backup-rpo", Unit.DURATION, "time span of the writes that the backup lacks", DataLoss::backupRpo),
     BACKUP_LAG("backup-lag", Unit.DURATION, "how far the backup's source was behind", DataLoss::backupLag),
     RESTORE_TIME("restore-time", Unit.DURATION, "time until clients read the restored backup", DataLoss::restoreTime),
-    SCALE_OUT(
-            "scale-out", Unit.DURATION, "per rise of the load: time until the added pods are ready", ScalingTimes::out),
-    SCALE_IN(
-            "scale-in",
-            Unit.DURATION,
-            "per fall of the load: time until the spare pods stop serving",
-            ScalingTimes::in);
+    SCALE_OUT("scale-out", Unit.DURATION, "per rise of the load: time until added pods are ready", ScalingTimes::out),
+    SCALE_IN("scale-in", Unit.DURATION, "per fall of the load: time until spare pods are out", ScalingTimes::in);
 
     private final String word;
     private final Unit unit;

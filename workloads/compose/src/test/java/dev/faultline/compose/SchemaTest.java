@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SchemaTest {
@@ -15,7 +16,7 @@ class SchemaTest {
 
         assertThat(section.get("properties").fieldNames())
                 .toIterable()
-                .filteredOn(key -> !key.equals("service") && !key.equals("reset")) // only on Kubernetes
+                .filteredOn(key -> !Set.of("service", "reset", "pods").contains(key)) // only on Kubernetes
                 .containsExactlyInAnyOrderElementsOf(FaultlineSection.KEYS);
     }
 }
