@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** What a newcomer runs first. */
 @ExtendWith(Containers.class)
 @Isolated("it counts operations")
+@Tag("slow")
 class DemoIT {
 
     @TempDir
