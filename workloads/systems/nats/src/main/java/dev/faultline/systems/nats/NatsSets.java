@@ -73,7 +73,8 @@ record NatsSets(NatsConnection connection) implements Sets {
         Set<String> listed = stream.getStreamState().getSubjects().stream()
                 .map(Subject::getName)
                 .collect(Collectors.toSet());
-        List<Message> delivered = consume(management, last);
+        // A consumer for the read before the load would change the metadata, and hide the loss of a new stream.
+        List<Message> delivered = last == 0 ? List.of() : consume(management, last);
         long reached = delivered.isEmpty()
                 ? 0
                 : delivered.get(delivered.size() - 1).metaData().streamSequence();
