@@ -107,4 +107,23 @@ class HuntCommandIT {
         assertThat(ended.err()).singleElement().asString().startsWith(message);
         assertThat(ended.out()).isEqualTo(List.of());
     }
+
+    @Test
+    void a_hunt_that_keeps_going_lists_a_symptom_once_and_passes_if_it_is_known() {
+        String buggy =
+                "--system=single-leader -o bug=fsync-skipped --workload=set --faults=disk:lose --seed=1 --rounds=4 --shrink-time=0";
+        Terminal.Ended ended = hunt(buggy + " --keep-going");
+        assertThat(ended.code()).isEqualTo(ExitCode.INVALID);
+        HuntRecord record = record(ended);
+        assertThat(record.rounds()).hasSize(4);
+        assertThat(record.command()).contains(" --keep-going --seed");
+        assertThat(record.findings().stream().flatMap(finding -> finding.symptoms().stream()))
+                .contains("set: lost")
+                .doesNotHaveDuplicates();
+
+        Terminal.Ended known = hunt(buggy + " --known=lost");
+        assertThat(known.code()).as("%s", known.out()).isEqualTo(ExitCode.VALID);
+        assertThat(known.out()).anyMatch(line -> line.startsWith("  known      set: lost"));
+        assertThat(hunt(buggy + " --known=duplicated").code()).isEqualTo(ExitCode.INVALID);
+    }
 }

@@ -10,6 +10,7 @@ import dev.faultline.harness.time.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -143,6 +144,17 @@ public final class Aim {
     /** The nodes among which its targets are chosen. */
     public List<String> candidates() {
         return target.pool();
+    }
+
+    /** Whether one fault with this aim could hit all these nodes. */
+    public boolean admits(Set<String> nodes) {
+        List<String> pool = Stream.concat(
+                        target.pool().stream(), Stream.ofNullable(source).flatMap(end -> end.pool().stream()))
+                .toList();
+        int most = source != null
+                ? pool.size()
+                : target.part() == Part.UNSPECIFIED ? 1 : target.part().size(pool.size());
+        return pool.containsAll(nodes) && nodes.size() <= most;
     }
 
     boolean isLeader() {

@@ -212,6 +212,13 @@ public final class ScheduleFile {
         }
         Fault fault = AimedFault.read(form, fields, NodeRoles.names(number, logged, fields.topology()), earlier, nodes);
         requireFit(fields, fault, kinds);
+        boolean trap = fault.kind().equals("disk") && fault.shape().startsWith(Trigger.FileCall.SHAPE_PREFIX);
+        if (trap != trigger.flatMap(Trigger::fileCall).isPresent()) {
+            throw fields.wrong(
+                    trap ? "shape" : "on",
+                    "a trigger with \"call\" and a disk fault with a shape such as trap-kill belong together");
+        }
+
         if (fields.has("port") && form.kind().equals("partition")) {
             requirePeerPort(fields, fault, system);
         }

@@ -20,7 +20,7 @@ public record Trigger(Event event, Duration delay, int times) {
     static final List<String> FIELDS = List.of("on", "delayMillis", "times");
 
     private static final int TIMES_MAX = 10_000;
-    private static final List<String> EVENTS = List.of("log", "leaderChange", "fault");
+    private static final List<String> EVENTS = List.of("log", "leaderChange", "fault", "call");
 
     public Trigger {
         if (delay.isNegative() || times < 1) {
@@ -84,11 +84,79 @@ public record Trigger(Event event, Duration delay, int times) {
         }
     }
 
+    /**
+     * A node is about to make a call that changes its data directory. The disk holds the call, and the entry's fault, a disk fault whose
+     * shape begins with {@code trap-}, decides what happens to it.
+     *
+     * @param call one of {@link #CALLS}; {@code write} includes {@code first-write}, which is a write to an empty file
+     * @param file a glob for the file's name or its path in the data directory, in which {@code #} stands for a number
+     * @param occurrence which of a node's matching calls is meant, from 1, counted from when the trigger is armed
+     * @param node a node's name or one that {@link NodeRoles} knows; empty for any node
+     * @param firstStart whether it waits during the first start of the system, instead of during the load
+     */
+    public record FileCall(String call, String file, int occurrence, Optional<String> node, boolean firstStart)
+            implements Event {
+        /** The kinds of call. */
+        public static final List<String> CALLS =
+                List.of("create", "first-write", "write", "sync", "resize", "rename", "delete");
+
+        /** How the shapes of the faults for this event begin. */
+        public static final String SHAPE_PREFIX = "trap-";
+
+        /** What {@link #file} may be. */
+        public static final String FILE = "[^\\s\\p{Cntrl}]{1,255}";
+
+        /** The call and the file, such as {@code first-write log.#}. */
+        public String point() {
+            return call + " " + file;
+        }
+
+        /** Such as {@code the first write to log.#}. */
+        public String phrase() {
+            return switch (call) {
+                        case "create" -> "the creation of ";
+                        case "first-write" -> "the first write to ";
+                        case "write" -> "a write to ";
+                        case "rename" -> "a rename to ";
+                        case "resize" -> "a change of the size of ";
+                        case "delete" -> "the deletion of ";
+                        default -> "a sync of ";
+                    }
+                    + (file.equals(".") ? "the data directory" : file);
+        }
+
+        @Override
+        public String absence() {
+            return node.orElse("no node")
+                    + (node.isPresent() ? " did not reach " : " reached ")
+                    + phrase()
+                    + (occurrence == 1 ? "" : " " + occurrence + " times");
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            Map<String, Object> fields = new LinkedHashMap<>(Map.of("call", call));
+            fields.put("file", file);
+            fields.put("occurrence", occurrence);
+            node.ifPresent(name -> fields.put("node", name));
+            if (firstStart) {
+                fields.put("firstStart", true);
+            }
+            return fields;
+        }
+    }
+
+    /** Its event, if that is a file call. */
+    public Optional<FileCall> fileCall() {
+        return event instanceof FileCall call ? Optional.of(call) : Optional.empty();
+    }
+
     /** Whether it can fire only if the leader is known. */
     boolean needsLeader() {
+        Optional<String> node =
+                event instanceof LogLine line ? line.node() : fileCall().flatMap(FileCall::node);
         return event instanceof LeaderChange
-                || (event instanceof LogLine line
-                        && line.node().filter(NodeRoles::needsLeader).isPresent());
+                || node.filter(NodeRoles::needsLeader).isPresent();
     }
 
     Map<String, Object> fields() {
@@ -111,7 +179,15 @@ public record Trigger(Event event, Duration delay, int times) {
         if (named.size() != 1) {
             throw entry.wrong("on", "must have exactly one of the fields " + String.join(", ", EVENTS));
         }
-        on.only(on.has("log") ? List.of("log", "node") : named);
+        if (on.has("call") && entry.has("delayMillis") && entry.whole("delayMillis") != 0) {
+            throw entry.wrong("delayMillis", "must be 0, because the disk holds the call until the fault begins");
+        }
+        on.only(
+                switch (named.get(0)) {
+                    case "log" -> List.of("log", "node");
+                    case "call" -> List.of("call", "file", "occurrence", "node", "firstStart");
+                    default -> named;
+                });
         return Optional.of(new Trigger(
                 event(on, number),
                 entry.has("delayMillis") ? entry.millis("delayMillis", 0) : Duration.ZERO,
@@ -132,13 +208,40 @@ public record Trigger(Event event, Duration delay, int times) {
             }
             return new FaultStart(NodeRoles.faultNumber(name));
         }
+        if (on.has("call")) {
+            return fileCall(on, number);
+        }
         String regex = on.word("log");
         try {
             Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
             throw on.wrong("log", "must be a regular expression: " + e.getDescription());
         }
+        return new LogLine(regex, node(on, number));
+    }
+
+    private static FileCall fileCall(Fields on, int number) {
+        if (!on.word("file").matches(FileCall.FILE)) {
+            throw on.wrong("file", "must be a glob without spaces, such as log.# or *.wal");
+        }
+        Optional<String> node = node(on, number);
+        if (on.has("firstStart")) {
+            on.requireTrue("firstStart");
+            if (node.filter(name -> NodeRoles.needsLeader(name) || NodeRoles.faultNumber(name) > 0)
+                    .isPresent()) {
+                throw on.wrong("node", "must name a node or a service, because there are no roles in the first start");
+            }
+        }
+        return new FileCall(
+                on.word("call", "call", FileCall.CALLS),
+                on.word("file"),
+                on.has("occurrence") ? (int) on.whole("occurrence", 1, Integer.MAX_VALUE) : 1,
+                node,
+                on.has("firstStart"));
+    }
+
+    private static Optional<String> node(Fields on, int number) {
         Fields naming = on.with(NodeRoles.names(number, false, on.topology()), role -> List.of());
-        return new LogLine(regex, on.has("node") ? Optional.of(naming.nodeOrRole("node")) : Optional.empty());
+        return on.has("node") ? Optional.of(naming.nodeOrRole("node")) : Optional.empty();
     }
 }

@@ -107,6 +107,26 @@ public final class Chaos {
         return set(Setting.OVERLAP, most);
     }
 
+    /** Faults that wait for an event, such as {@code kill first-write log.#}, as for {@code --trap}. */
+    public Chaos trap(String... traps) {
+        return set(Setting.TRAP, List.of(traps));
+    }
+
+    /** The time before which no random fault comes and no trap is armed. */
+    public Chaos firstFault(Duration time) {
+        return set(Setting.FIRST_FAULT, time);
+    }
+
+    /** Kills and restarts every node before the final reads. */
+    public Chaos finalRestart() {
+        return set(Setting.FINAL_RESTART, true);
+    }
+
+    /** Lets a fault come before the cluster has recovered from the last one. */
+    public Chaos rapid() {
+        return set(Setting.RAPID, true);
+    }
+
     /** How long a client waits before the outcome of an operation counts as unknown. */
     public Chaos opTimeout(Duration timeout) {
         return set(Setting.OP_TIMEOUT, timeout);

@@ -145,6 +145,18 @@ public @interface ChaosTest {
     /** Up to how many random faults are active at once. */
     int overlap() default 1;
 
+    /** Faults that wait for an event, such as {@code kill first-write log.#}, as for {@code --trap}. */
+    String[] trap() default {};
+
+    /** The time before which no random fault comes and no trap is armed, such as {@code 30s}. */
+    String firstFault() default "";
+
+    /** Whether every node is killed and restarted before the final reads. */
+    boolean finalRestart() default false;
+
+    /** Whether a fault may come before the cluster has recovered from the last one. */
+    boolean rapid() default false;
+
     /** How long a client waits before the outcome of an operation counts as unknown. */
     String opTimeout() default "1s";
 

@@ -14,7 +14,7 @@ public final class Command {
 
     /** What only concerns faults that are drawn, and what a run is expected to come to. */
     private static final Pattern DRAWN = Pattern.compile(
-            " --(?:faults|targets|fault-limit|fault-interval|fault-hold|overlap|schedule)[ =](?:'[^']*'|[^ ']+)(?= |$)");
+            " --(?:faults|targets|fault-limit|fault-interval|fault-hold|overlap|schedule|trap|first-fault)[ =](?:'[^']*'|[^ ']+)(?= |$)| --final-restart(?= |$)");
 
     private static final Pattern EXPECTED = Pattern.compile(" --expect[ =][a-z]+(?= |$)");
 

@@ -35,7 +35,8 @@ class DiskIT {
 
     @BeforeEach
     void anEmptyDisk() {
-        on("faultline-disk clear && faultline-disk strict && rm -rf /data/* && faultline-disk sync");
+        on(
+                "faultline-disk traps 0 && faultline-disk clear && faultline-disk strict && rm -rf /data/* && faultline-disk sync");
     }
 
     private static String on(String line) {
@@ -210,5 +211,62 @@ class DiskIT {
         }
         on("cat > /tmp/script <<'END'\n" + script + "END\n");
         assertThat(on("sh /tmp/script")).isEqualTo(expected.toString().strip());
+    }
+
+    /** Runs the lines in the background until a trap springs, then the reaction. Returns the trap's report and the lines' exit code. */
+    private static String trapped(String trap, String lines, String reaction) {
+        return on("cd /data && faultline-disk traps 60000 1 " + trap + " && { sh -c '" + lines
+                + "' 2>/dev/null & } && faultline-disk watch 20000 60000 1 " + trap + " && cd / && " + reaction
+                + " > /dev/null; wait $! && echo done || echo failed");
+    }
+
+    @Test
+    void calls_that_differ_only_in_numbers_are_one_point_and_follow_a_renamed_directory() {
+        on("faultline-disk points");
+        on(
+                "cd /data && mkdir wal.tmp && exec 3>wal.tmp/00a1-7.wal && mv wal.tmp wal && echo a >&3 && echo b >&3 && echo c >wal/00b2-8.wal && sync wal");
+        assertThat(on("faultline-disk points | cut -f 1-3").lines())
+                .containsExactly(
+                        "create\twal.tmp\t1",
+                        "create\twal.tmp/#-#.wal\t1",
+                        "rename\twal\t1",
+                        "first-write\twal/#-#.wal\t2",
+                        "write\twal/#-#.wal\t1",
+                        "create\twal/#-#.wal\t1",
+                        "sync\twal\t1");
+    }
+
+    @Test
+    void a_kill_at_a_trap_leaves_all_earlier_calls_and_not_the_held_one() {
+        assertThat(trapped(
+                        "write log.# 3",
+                        "for n in 1 2 3 4; do printf $n >> log.7; done",
+                        "kill -9 $! && faultline-disk release killed"))
+                .isEqualTo("1\twrite\tlog.#\nfailed");
+        assertThat(on(DUMP)).isEqualTo("./log.7 12");
+    }
+
+    @Test
+    void a_power_loss_at_a_trap_leaves_only_what_was_synced() {
+        trapped(
+                "sync a 2",
+                "printf 1 > a && sync a . && printf 2 >> a && exec sync a",
+                "kill -9 $! && faultline-disk lose");
+        assertThat(on(DUMP)).isEqualTo("./a 1");
+    }
+
+    @Test
+    void an_error_at_a_trap_fails_only_the_held_call() {
+        assertThat(trapped("first-write \\*.x 1", "printf 1 > a.x; printf 2 > b.x", "faultline-disk release eio"))
+                .endsWith("done");
+        assertThat(on(DUMP)).isEqualTo("./a.x \n./b.x 2");
+    }
+
+    @Test
+    void a_call_that_nobody_claims_goes_on() {
+        assertThat(
+                        on(
+                                "faultline-disk traps 50 1 create a 1 && printf 1 > /data/a && faultline-disk claim 1 && cat /data/a"))
+                .isEqualTo("1");
     }
 }

@@ -56,7 +56,8 @@ class KnownWorkloadsTest {
         assertThat(guarantees(program).workloads()).containsExactly("set", "register");
         assertThat(guarantees(
                         program + "guarantees: {workloads: set, options: {keys: 3}, faults: [kill], targets: one}"))
-                .isEqualTo(new StatedGuarantees(List.of("set"), Map.of("keys", "3"), List.of("kill"), List.of("one")));
+                .isEqualTo(new StatedGuarantees(
+                        List.of("set"), Map.of("keys", "3"), List.of("kill"), List.of("one"), Map.of(), List.of()));
     }
 
     @Test

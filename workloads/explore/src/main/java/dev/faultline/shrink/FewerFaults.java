@@ -61,10 +61,19 @@ public final class FewerFaults {
 
     /** Empty when all of them together do not fail again. */
     public Optional<Left> left(List<Scheduled> all) throws InterruptedException {
-        if (!fails(all, PASSES)) {
+        return left(all, all);
+    }
+
+    /**
+     * The same, but it first tries only the faults that began before the violation.
+     *
+     * @param early those faults
+     */
+    public Optional<Left> left(List<Scheduled> all, List<Scheduled> early) throws InterruptedException {
+        List<Scheduled> left = early.size() < all.size() && fails(early, PASSES) ? early : all;
+        if (left.size() == all.size() && !fails(all, PASSES)) {
             return Optional.empty();
         }
-        List<Scheduled> left = all;
         int needed = 0;
         while (needed < left.size() && !over.getAsBoolean()) {
             List<Scheduled> less = new ArrayList<>(left);
@@ -91,6 +100,9 @@ public final class FewerFaults {
 
     /** Removes the overlaps that the failure does not need, and shortens the others. */
     private List<Scheduled> withLessOverlap(List<Scheduled> faults) throws InterruptedException {
+        if (faults.stream().anyMatch(fault -> fault.trigger().isPresent())) {
+            return faults; // A trap has no fixed time.
+        }
         List<List<Scheduled>> variants = new ArrayList<>(LessOverlap.removed(faults));
         variants.addAll(LessOverlap.halved(faults, HOLD_MIN));
         for (List<Scheduled> less : variants) {
@@ -109,7 +121,7 @@ public final class FewerFaults {
             Duration half = Duration.ofMillis(whole.hold().toMillis() / 2);
             while (half.compareTo(HOLD_MIN) >= 0) {
                 List<Scheduled> less = new ArrayList<>(left);
-                less.set(i, new Scheduled(whole.number(), whole.fault(), whole.at(), half));
+                less.set(i, new Scheduled(whole.number(), whole.fault(), whole.at(), half, whole.trigger()));
                 if (!failsEachTime(less)) {
                     break;
                 }

@@ -47,7 +47,8 @@ public record Harm(String checker, Set<String> words) {
         return of(first);
     }
 
-    private static Harm of(Found found) {
+    /** What one checker has found. */
+    public static Harm of(Found found) {
         Set<String> words = new TreeSet<>();
         found.details().forEach((name, value) -> {
             if (name.equals(ANOMALIES) && value instanceof Map<?, ?> anomalies) {

@@ -2,6 +2,7 @@ package dev.faultline.shrink;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.run.asked.AskedOperation;
@@ -9,6 +10,7 @@ import dev.faultline.search.internal.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,7 +46,10 @@ public final class Remains {
     }
 
     private static boolean overlapsEarlier(List<Scheduled> faults, int index) {
-        return faults.subList(0, index).stream().anyMatch(earlier -> Placement.overlaps(earlier, faults.get(index)));
+        return faults.get(index).trigger().isEmpty()
+                && faults.subList(0, index).stream()
+                        .anyMatch(earlier ->
+                                earlier.trigger().isEmpty() && Placement.overlaps(earlier, faults.get(index)));
     }
 
     /** Such as {@code 3 faults and 120 operations}. */
@@ -64,6 +69,11 @@ public final class Remains {
     }
 
     private static String words(Scheduled fault) {
+        Optional<Trigger.FileCall> call = fault.trigger().flatMap(Trigger::fileCall);
+        if (call.isPresent()) {
+            return fault.fault().description() + ", " + call.get().phrase()
+                    + call.get().node().map(node -> " on " + node).orElse("");
+        }
         String what = Faults.kindOf(fault.fault()).noun();
         return what + " of " + String.join(" ", fault.fault().targets()) + " for "
                 + Durations.withUnit(fault.hold().toNanos(), 1);

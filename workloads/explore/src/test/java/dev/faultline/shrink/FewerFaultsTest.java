@@ -69,4 +69,13 @@ class FewerFaultsTest {
         assertThat(left.minimal()).isFalse();
         assertThat(left.rate()).isEmpty();
     }
+
+    @Test
+    void the_faults_after_the_violation_are_dropped_in_one_step() throws InterruptedException {
+        List<List<Scheduled>> runs = new ArrayList<>();
+        FewerFaults.Left left =
+                new FewerFaults(runs::add, () -> false).left(kills(), List.of()).orElseThrow();
+        assertThat(left.faults()).isEmpty();
+        assertThat(runs).allMatch(List::isEmpty);
+    }
 }

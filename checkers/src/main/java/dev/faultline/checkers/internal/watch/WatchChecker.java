@@ -4,12 +4,16 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,14 +49,24 @@ public final class WatchChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
+        return find(history).verdict();
+    }
+
+    /** The details of a violation count the results that break each guarantee. */
+    @Override
+    public Finding find(History history) {
+        List<Violation> violations = new ArrayList<>();
         try {
-            return check(List.copyOf(history.operations()));
+            Verdict verdict = check(List.copyOf(history.operations()), violations);
+            Map<String, Long> broken = violations.stream()
+                    .collect(Collectors.groupingBy(Violation::guarantee, TreeMap::new, Collectors.counting()));
+            return new Finding(name(), verdict, broken.isEmpty() ? Map.of() : Map.of("anomalies", broken));
         } catch (MalformedOperation e) {
-            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
-    private static Verdict check(List<Operation> operations) {
+    private static Verdict check(List<Operation> operations, List<Violation> violations) {
         List<Write> writes = new ArrayList<>();
         List<Operation> reads = new ArrayList<>();
         for (Operation operation : operations) {
@@ -67,7 +81,6 @@ public final class WatchChecker implements Checker {
         List<Watch> watches = Watch.allOf(operations);
         List<Change> events = watches.stream().flatMap(Watch::events).toList();
 
-        List<Violation> violations = new ArrayList<>();
         Attribution attribution = new Attribution(writes, observed(reads, watches), violations);
         Revisions revisions = new Revisions(attribution, violations);
         writes.forEach(revisions::checkWrite);

@@ -60,6 +60,7 @@ record GuestDisk(String folder) {
 
     /** Fills the disk with what the folder holds. */
     void fill(Node node, String gate) {
+        node.shell().exec(Shell.PATIENCE, List.of("faultline-disk", "set-up")).orThrow();
         graft(node, "fill", gate);
         node.shell().exec(Shell.PATIENCE, List.of("faultline-disk", "sync")).orThrow();
     }

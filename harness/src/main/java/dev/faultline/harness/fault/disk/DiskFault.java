@@ -8,6 +8,8 @@ import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Fields;
 import dev.faultline.harness.fault.Form;
+import dev.faultline.harness.fault.internal.trap.DiskHelper;
+import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.Killable;
@@ -130,17 +132,19 @@ public final class DiskFault implements FaultKind {
 
     @Override
     public List<Form> forms() {
-        return List.of(new Form(
-                "BreakDisk",
-                NAME,
-                SHAPES,
-                List.of("targets", "amount", "seed", "files"),
-                f -> new BreakDisk(
-                        f.nodes("targets"),
-                        f.word("shape"),
-                        amount(f),
-                        (int) f.whole("seed", 0, Integer.MAX_VALUE),
-                        f.has("files") ? files(f) : "")));
+        return List.of(
+                Trap.FORM,
+                new Form(
+                        "BreakDisk",
+                        NAME,
+                        SHAPES,
+                        List.of("targets", "amount", "seed", "files"),
+                        f -> new BreakDisk(
+                                f.nodes("targets"),
+                                f.word("shape"),
+                                amount(f),
+                                (int) f.whole("seed", 0, Integer.MAX_VALUE),
+                                f.has("files") ? files(f) : "")));
     }
 
     private static String files(Fields f) {
@@ -171,7 +175,8 @@ public final class DiskFault implements FaultKind {
         if (possibleOn(field.system())) {
             AllAtOnce.each(
                     field.cluster().nodes(),
-                    node -> NodeDisk.shell(field.cluster(), node)
+                    node -> DiskHelper.of(field.cluster(), node)
+                            .map(DiskHelper::shell)
                             .ifPresent(shell -> shell.script(
                                             "clearing disk faults",
                                             "[ ! -S /run/faultline/disk.sock ] || faultline-disk clear")

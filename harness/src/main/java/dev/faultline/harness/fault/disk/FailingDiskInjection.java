@@ -117,12 +117,7 @@ final class FailingDiskInjection implements Injection {
     }
 
     private void endIfGivenUp(Node node) {
-        if (((HasDisk) field.system()).hasGivenUpDisk(node)) {
-            field.system().process(node).ifPresent(process -> revival.signal(node, process, "-KILL"));
-            if (!revival.gone(node)) {
-                throw new IllegalStateException(
-                        field.system().name() + " has stopped using its disk on " + node + " and does not exit");
-            }
+        if (revival.endIfDiskIsGivenUp(node)) {
             givenUp.add(node.name());
         }
     }

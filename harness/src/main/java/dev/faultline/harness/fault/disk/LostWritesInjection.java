@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.internal.trap.Loss;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.time.Await;

@@ -5,16 +5,14 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.fault.InjectsFaults;
+import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,13 +25,7 @@ public final class NodeDisk {
     private final Shell shell;
 
     NodeDisk(Cluster cluster, Node node) {
-        this.shell =
-                shell(cluster, node).orElseThrow(() -> new IllegalStateException(node + " has no disk that can fail"));
-    }
-
-    /** The shell that reaches the node's disk; empty if the cluster knows that there is none. */
-    static Optional<Shell> shell(Cluster cluster, Node node) {
-        return cluster instanceof ManagedProcesses managed ? managed.disk(node) : Optional.of(node.shell());
+        this.shell = DiskHelper.on(cluster, node).shell();
     }
 
     Shell shell() {
@@ -61,16 +53,14 @@ public final class NodeDisk {
         }
         AllAtOnce.each(
                 cluster.nodes().stream()
-                        .filter(node -> shell(cluster, node).isPresent())
+                        .filter(node -> DiskHelper.of(cluster, node).isPresent())
                         .toList(),
                 node -> new NodeDisk(cluster, node).command("sync"));
     }
 
     /** Performs a command of {@code faultline-disk} and returns what it printed. */
     String command(String... words) {
-        List<String> command = new ArrayList<>(List.of("faultline-disk"));
-        command.addAll(Arrays.asList(words));
-        return shell.exec(PATIENCE, command).orThrow();
+        return new DiskHelper(shell).command(words);
     }
 
     /** The helper's counters, by name. */

@@ -37,6 +37,11 @@ final class LossInjection implements Injection {
     /** Standard deviations of the binomial distribution: chance goes beyond on one link in 1,700,000. */
     private static final int DEVIATIONS = 5;
 
+    /** The same for a heavy loss, whose count varies much less and which is plain to see if it lasts. */
+    private static final int HEAVY_LOSSES_EXPECTED = 8;
+
+    private static final long AFTER_HEAVY_NANOS = Duration.ofMillis(600).toNanos();
+
     private static final Duration PACE = Duration.ofMillis(100);
 
     private final Field field;
@@ -113,16 +118,26 @@ final class LossInjection implements Injection {
                 .min()
                 .orElse(0);
         double expected = fewest * loss.probability();
-        if (fewest == 0 || expected >= LOSSES_EXPECTED) {
+        if (fewest == 0 || expected >= lossesNeeded()) {
             return "";
         }
-        double seconds = (healing - stood) / 1e9 * LOSSES_EXPECTED / expected;
+        double seconds = (healing - stood) / 1e9 * lossesNeeded() / expected;
         return ", and to prove that, the fault must last about " + (long) Math.ceil(seconds) + " s";
+    }
+
+    /** Stored replays depend on how a simulation measures. */
+    private boolean isHeavy() {
+        return loss.probability() >= Lossy.HEAVY
+                && field.cluster().virtualTime().isEmpty();
+    }
+
+    private int lossesNeeded() {
+        return isHeavy() ? HEAVY_LOSSES_EXPECTED : LOSSES_EXPECTED;
     }
 
     private Traffic afterwards() {
         long from = healed + EDGE_NANOS;
-        long to = from + AFTER_NANOS;
+        long to = from + (isHeavy() ? AFTER_HEAVY_NANOS : AFTER_NANOS);
         Await.until(
                 field.clock(),
                 Duration.ofNanos(AFTER_NANOS).plusSeconds(3),
@@ -135,7 +150,7 @@ final class LossInjection implements Injection {
         double expected = count.sent() * loss.probability();
         double deviation = Math.sqrt(expected * (1 - loss.probability()));
         double lost = count.sent() - count.arrived();
-        return expected >= LOSSES_EXPECTED && Math.abs(lost - expected) <= DEVIATIONS * deviation;
+        return expected >= lossesNeeded() && Math.abs(lost - expected) <= DEVIATIONS * deviation;
     }
 
     /** One datagram may go astray on its own, or one in ten on a busy machine. */

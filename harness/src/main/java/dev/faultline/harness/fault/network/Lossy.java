@@ -8,6 +8,7 @@ import dev.faultline.harness.net.Link;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,6 +21,26 @@ public final class Lossy implements FaultKind {
 
     /** In less time too few datagrams are sent on a link to tell this probability from chance. */
     private static final Duration SHORTEST = Duration.ofSeconds(5);
+
+    /** A loss of this probability can be proved in {@link #SHORTEST_HEAVY}. */
+    static final double HEAVY = 0.8;
+
+    private static final Duration SHORTEST_HEAVY = Duration.ofSeconds(1);
+
+    private final double probability;
+
+    public Lossy() {
+        this(PROBABILITY);
+    }
+
+    private Lossy(double probability) {
+        this.probability = probability;
+    }
+
+    /** This kind, with a heavier loss if its faults are to be too short to prove the usual one. */
+    public FaultKind provableIn(Duration time) {
+        return time.compareTo(SHORTEST) < 0 ? new Lossy(HEAVY) : this;
+    }
 
     @Override
     public String name() {
@@ -60,7 +81,7 @@ public final class Lossy implements FaultKind {
     /** Never for so short a time that it could not be proved. */
     @Override
     public FaultKind holding(Duration time) {
-        return FaultKind.super.holding(time.compareTo(SHORTEST) < 0 ? SHORTEST : time);
+        return FaultKind.super.holding(Collections.max(List.of(time, probability < HEAVY ? SHORTEST : SHORTEST_HEAVY)));
     }
 
     @Override
@@ -77,9 +98,9 @@ public final class Lossy implements FaultKind {
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         if (shape.equals("link")) {
             Link link = DrawnLinks.one(nodes, targets, dice);
-            return new Loss(shape, DrawnLinks.ends(link), new TreeSet<>(List.of(link)), PROBABILITY);
+            return new Loss(shape, DrawnLinks.ends(link), new TreeSet<>(List.of(link)), probability);
         }
-        return new Loss("nodes", targets, DrawnLinks.around(nodes, targets), PROBABILITY);
+        return new Loss("nodes", targets, DrawnLinks.around(nodes, targets), probability);
     }
 
     @Override
@@ -96,7 +117,7 @@ public final class Lossy implements FaultKind {
                 shape,
                 site.targets(),
                 shape.equals("link") ? site.links() : DrawnLinks.bothWays(site.links()),
-                PROBABILITY);
+                probability);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.harness.fault.process;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.KeepsLog;
 import dev.faultline.harness.system.KillsAllProcesses;
 import dev.faultline.harness.system.NodeLogs;
@@ -58,6 +59,19 @@ public final class Revival {
     /** What {@code kill} is to be told so that the system's process on the node ends in good order. */
     static String ending(Field field, Node node) {
         return "-" + (field.system() instanceof Stoppable stoppable ? stoppable.stopSignal(node) : "TERM");
+    }
+
+    /** Kills a system that has stopped using its disk after an error, and says whether it had. */
+    public boolean endIfDiskIsGivenUp(Node node) {
+        if (!(field.system() instanceof HasDisk disk && disk.hasGivenUpDisk(node))) {
+            return false;
+        }
+        field.system().process(node).ifPresent(process -> signal(node, process, "-KILL"));
+        if (!gone(node)) {
+            throw new IllegalStateException(
+                    field.system().name() + " has stopped using its disk on " + node + " and does not exit");
+        }
+        return true;
     }
 
     /** Whether no process of the system runs there any more, after a while for it to end. */

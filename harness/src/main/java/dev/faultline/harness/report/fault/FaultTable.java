@@ -26,13 +26,13 @@ public final class FaultTable {
         html.open("section", "id", "faults").leaf("h2", "Faults, and the proof that each took effect");
         if (faults.isEmpty()) {
             html.leaf(
-                            "p",
-                            run.test().faults().isEmpty()
-                                    ? "No faults were requested."
-                                    : "No fault was injected, although these were requested: "
-                                            + Shown.cut(
-                                                    String.join(", ", run.test().faults()), 100) + ".")
-                    .close();
+                    "p",
+                    run.test().faults().isEmpty()
+                            ? "No faults were requested."
+                            : "No fault was injected, although these were requested: "
+                                    + Shown.cut(String.join(", ", run.test().faults()), 100) + ".");
+            new CrashPointTable(run).draw(html);
+            html.close();
             return;
         }
         html.leaf(
@@ -67,6 +67,7 @@ public final class FaultTable {
         }
         new SegmentTable(faults, run.names()).draw(html);
         new ProofMeasurements(faults, run).draw(html);
+        new CrashPointTable(run).draw(html);
         html.close();
     }
 

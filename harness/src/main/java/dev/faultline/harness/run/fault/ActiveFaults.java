@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
+    private final boolean rapid;
 
     /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
     private final List<FaultWindow> ended = new ArrayList<>();
@@ -44,12 +45,16 @@ final class ActiveFaults {
 
         @Override
         public boolean isAnotherDue() {
-            return !imminent.get().isEmpty();
+            return (rapid && Restarts.isCrash(window.fault)) || !imminent.get().isEmpty();
         }
     }
 
-    /** @param imminent the faults whose trigger has fired; their targets may be frozen already */
-    ActiveFaults(Supplier<List<Fault>> imminent) {
+    /**
+     * @param imminent the faults whose trigger has fired; their targets may be frozen already
+     * @param rapid whether the next fault is always due after a crash
+     */
+    ActiveFaults(Supplier<List<Fault>> imminent, boolean rapid) {
+        this.rapid = rapid;
         this.imminent = imminent;
     }
 

@@ -36,12 +36,34 @@ final class ExecutedSchedule {
     /** For each active fault, the time in the file of the last injection or heal that happened during it. */
     private final Map<Integer, Duration> lastStep = new HashMap<>();
 
+    /** By number, the entries that the file has in place of those at fixed times. */
+    private final Map<Integer, Scheduled> traps = new HashMap<>();
+
     private boolean overlaps;
     private boolean saved;
 
     ExecutedSchedule(RunFolder folder, Topology topology) {
         this.file = new GrowingFile<>(
-                folder.schedule(), (path, some) -> ScheduleFile.write(path, some, Map.of(), topology));
+                folder.schedule(), (path, some) -> ScheduleFile.write(path, withTraps(some), Map.of(), topology));
+    }
+
+    private List<Scheduled> withTraps(List<Scheduled> some) {
+        return some.stream()
+                .map(entry -> traps.getOrDefault(entry.number(), entry))
+                .toList();
+    }
+
+    /** Lets the file have this entry with a trigger in place of the one at that index. */
+    void repeatBy(int index, Scheduled trap) {
+        traps.put(index + 1, trap);
+        file.invalidate(); // its version changes
+    }
+
+    /** Adds a trap of the first start. */
+    void precededBy(Scheduled trap) {
+        int index = begins(trap.fault(), 0, Duration.ZERO);
+        ends(index, null);
+        repeatBy(index, trap);
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.internal.tier.TierFaults;
+import dev.faultline.harness.fault.internal.trigger.Pace;
 import dev.faultline.harness.fault.internal.trigger.TriggeredSteps;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.generator.Generator;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,11 @@ public final class FaultProcess {
     private final Duration recoveryTime;
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
-    private final ActiveFaults active = new ActiveFaults(this::imminent);
+    private final Pace pace;
+    private final Field field;
+    private final RunFolder folder;
+    private final ActiveFaults active;
+    private final Pacer pacer;
     private final Triggers triggers;
     private final FaultRecords records;
     private final Injector injector;
@@ -62,6 +68,23 @@ public final class FaultProcess {
             Duration recoveryTime,
             RunFolder folder,
             long origin) {
+        this(field, watch, quorum, plan, recoveryTime, folder, origin, Pace.USUAL);
+    }
+
+    /** The same at another pace. */
+    public FaultProcess(
+            Field field,
+            Watch watch,
+            IntUnaryOperator quorum,
+            FaultPlan plan,
+            Duration recoveryTime,
+            RunFolder folder,
+            long origin,
+            Pace pace) {
+        this.pace = pace;
+        this.field = field;
+        this.folder = folder;
+        this.active = new ActiveFaults(this::imminent, pace.rapid());
         List<FaultKind> plugIns =
                 Faults.plugIns(plan.faults().stream().map(PlanEntry::kind).toList());
         List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
@@ -72,12 +95,21 @@ public final class FaultProcess {
         this.recoveryTime = recoveryTime;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin);
-        this.triggers = new Triggers(field, plan, origin, active::faults);
+        this.pacer = new Pacer(clock, pace, plan.gap(), active, recoveryWatch, this::isInterrupted);
+        this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
         this.records = new FaultRecords(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
-        this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records);
+        this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records, pacer);
         this.healer = new Healer(
-                clock, plan.patience(), Faults.names(plugIns), watch, recoveryWatch, active, triggers, records);
+                clock,
+                plan.patience(),
+                pace.rapid(),
+                Faults.names(plugIns),
+                watch,
+                recoveryWatch,
+                active,
+                triggers,
+                records);
     }
 
     /**
@@ -87,18 +119,28 @@ public final class FaultProcess {
      * @param timeLimit when the load ends
      */
     public Generator operations(Duration timeLimit) {
-        Generator timed = FaultSchedule.of(plan, timeLimit, injector::untilHeal);
-        injector.start(timeLimit);
+        Predicate<PlanEntry> isFinal = entry -> pace.isFinal(entry, timeLimit);
+        Generator timed = FaultSchedule.of(plan, timeLimit, injector::untilHeal, isFinal);
+        if (!pace.firstFault().isZero()) {
+            timed = Generators.then(Generators.sleep(pace.firstFault()), timed);
+        }
+        injector.start(timeLimit, isFinal);
         return triggers.isEmpty() ? timed : Generators.together(timed, new TriggeredSteps(triggers));
     }
 
     /**
-     * The faults that follow those of {@link #operations} if a requested kind is missing.
+     * The faults that follow those of {@link #operations}: requested kinds that are missing, and the final restarts.
      *
      * @param announce receives the missing faults when the load goes on for them
      */
     public LoadExtension extension(Duration timeLimit, Consumer<List<String>> announce) {
-        return new LoadExtension(plan, injector, records, timeLimit, announce);
+        return extension(timeLimit, true, announce);
+    }
+
+    /** @param missingKinds whether the load goes on for missing kinds too, and not only for the final restarts */
+    public LoadExtension extension(Duration timeLimit, boolean missingKinds, Consumer<List<String>> announce) {
+        return new LoadExtension(
+                plan, missingKinds, entry -> pace.isFinal(entry, timeLimit), injector, records, timeLimit, announce);
     }
 
     /**
@@ -119,6 +161,11 @@ public final class FaultProcess {
         return new Overtime(load, timeLimit.toNanos(), -1, needed.or(gradual), false);
     }
 
+    /** Records something that did not go as planned, which makes the run unknown. */
+    public void addIncident(String sentence) {
+        records.fail(sentence);
+    }
+
     /** When the faults so far began and ended. */
     public FaultTimes times() {
         return records.times();
@@ -136,6 +183,10 @@ public final class FaultProcess {
 
     private List<Fault> imminent() {
         return triggers.imminent();
+    }
+
+    private boolean isInterrupted() {
+        return !imminent().isEmpty() || recoveryWatch.isHurried();
     }
 
     /** Stops following logs and the leader. May be called from any thread. */
@@ -219,13 +270,19 @@ public final class FaultProcess {
     private Recovery awaitRecovery() {
         ending = true;
         disarm();
-        triggers.failures().forEach(records::fail);
+        if (!pace.optionalTriggers()) {
+            triggers.failures().forEach(records::fail);
+        }
         Long healedAt = records.windows().stream()
                 .map(window -> window.healEnd)
                 .filter(Objects::nonNull)
                 .max(Long::compare)
                 .orElse(null);
-        Recovery seen = recoveryWatch.recover(healedAt, recoveryTime);
+        Restarts restarts = new Restarts(field, records.windows());
+        Recovery seen = recoveryWatch.recover(healedAt, recoveryTime, restarts);
+        if (seen.recoveredAt() == null && !recoveryWatch.isHurried()) {
+            restarts.failed(recoveryTime).write(folder);
+        }
         records.recovered(seen);
         return seen;
     }

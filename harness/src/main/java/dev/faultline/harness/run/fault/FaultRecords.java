@@ -2,6 +2,8 @@ package dev.faultline.harness.run.fault;
 
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Firing;
 import dev.faultline.harness.store.FaultsRecord;
@@ -41,6 +43,15 @@ final class FaultRecords {
         this.variantsLeftOut = new ConcurrentSkipListMap<>(plan.variants());
         this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
         this.executed = new ExecutedSchedule(folder, topology);
+        plan.faults().forEach(any -> {
+            if (any instanceof Scheduled entry
+                    && entry.trigger()
+                            .flatMap(Trigger::fileCall)
+                            .filter(Trigger.FileCall::firstStart)
+                            .isPresent()) {
+                executed.precededBy(entry);
+            }
+        });
         this.watch = watch;
         this.origin = origin;
         this.realTime = realTime;
@@ -62,6 +73,9 @@ final class FaultRecords {
         Firing firing = window.firing;
         long start = firing == null ? window.injectStart : firing.frozenAt().orElse(window.injectStart);
         window.index = executed.begins(window.fault, start, window.planned.hold());
+        if (firing != null) {
+            firing.repetition().ifPresent(entry -> executed.repeatBy(window.index, entry));
+        }
         saveOnRealTime();
     }
 

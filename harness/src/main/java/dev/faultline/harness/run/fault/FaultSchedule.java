@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A fault plan as operations of the fault thread: for each {@link FaultGroup} a gap, then its injections and heals. A group of
@@ -30,17 +31,24 @@ public final class FaultSchedule {
     private FaultSchedule() {}
 
     public static Generator of(FaultPlan plan, Duration timeLimit) {
-        return of(plan, timeLimit, PlanEntry::hold);
+        return of(plan, timeLimit, PlanEntry::hold, entry -> false);
     }
 
-    /** @param untilHeal the wait from the end of an injection to its heal; asked only once the injection has ended */
-    static Generator of(FaultPlan plan, Duration timeLimit, Function<PlanEntry, Duration> untilHeal) {
+    /**
+     * @param untilHeal the wait from the end of an injection to its heal; asked only once the injection has ended
+     * @param later the entries that are left to the {@link LoadExtension}
+     */
+    static Generator of(
+            FaultPlan plan, Duration timeLimit, Function<PlanEntry, Duration> untilHeal, Predicate<PlanEntry> later) {
         // A fault thread that waits for the time of one fault would delay those that a trigger starts.
         Duration ahead = plan.faults().stream().anyMatch(FaultGroup::isTriggered) ? Duration.ZERO : AHEAD;
         Set<String> kinds = new HashSet<>();
         List<Generator> rounds = new ArrayList<>();
         Duration planned = Duration.ZERO;
         for (FaultGroup group : FaultGroup.of(plan)) {
+            if (later.test(group.first())) {
+                continue;
+            }
             Generator round = then(sleep(plan.gap()), Interleaving.of(group, untilHeal, timeLimit, ahead));
             if (group.first() instanceof Scheduled scheduled) {
                 round = new NotBefore(scheduled.at().minus(ahead).toNanos(), round);

@@ -4,6 +4,7 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.Watch;
+import dev.faultline.harness.fault.internal.action.ActionFault;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.time.Await;
@@ -24,6 +25,7 @@ final class Healer {
     private final Field field;
     private final RunClock clock;
     private final Duration patience;
+    private final boolean rapid;
     private final List<String> plugIns;
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
@@ -33,11 +35,13 @@ final class Healer {
 
     /**
      * @param patience how long to wait for recovery after a group
+     * @param rapid whether the next fault decides what to wait for, instead of the heal
      * @param plugIns the names of the plug-in kinds, whose evidence is checked for its times
      */
     Healer(
             RunClock clock,
             Duration patience,
+            boolean rapid,
             List<String> plugIns,
             Watch watch,
             RecoveryWatch recoveryWatch,
@@ -47,6 +51,7 @@ final class Healer {
         this.field = clock.field();
         this.clock = clock;
         this.patience = patience;
+        this.rapid = rapid;
         this.plugIns = plugIns;
         this.watch = watch;
         this.recoveryWatch = recoveryWatch;
@@ -62,6 +67,10 @@ final class Healer {
      */
     String heal(FaultWindow window, boolean ending) {
         long holdEnd = clock.now() + (ending ? 0 : window.overlap);
+        if (!(window.fault instanceof ActionFault action
+                && action.ofKind().action().isMaintenance())) {
+            recoveryWatch.awaits(window.fault.targets());
+        }
         triggers.heals(window.planned.number(), window.fault, () -> active.remove(window));
         records.holdEnds(window, holdEnd);
         Injection injection = window.injection;
@@ -100,8 +109,13 @@ final class Healer {
         return window.planned.name() + (window.healEnd != null ? " healed" : " not healed");
     }
 
+    /** The network is slow to inspect, so in a rapid run a crash leaves that to the next fault of another kind, or to the end. */
     private void inspect(FaultWindow healed) {
-        watch.check("after " + healed.planned.name(), active.expectedDown());
+        if (rapid && Restarts.isCrash(healed.fault)) {
+            watch.checkProcesses("after " + healed.planned.name(), active.expectedDown());
+        } else {
+            watch.check("after " + healed.planned.name(), active.expectedDown());
+        }
     }
 
     private void undo(FaultWindow window) {
@@ -128,6 +142,9 @@ final class Healer {
                 active.endGroup().stream().filter(window -> window != last).toList();
         // A failed injection is undone by restoring the whole cluster, which would have healed the other faults too.
         earlier.stream().filter(window -> window.healAttempts == 0).forEach(this::undo);
+        if (rapid) {
+            return;
+        }
         if (!ending) {
             earlier.stream().filter(window -> window.healEnd != null).forEach(this::awaitAnswers);
         }

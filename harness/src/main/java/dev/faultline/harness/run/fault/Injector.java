@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.fault;
 
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
@@ -9,6 +10,7 @@ import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Firing;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
@@ -40,6 +42,8 @@ final class Injector {
     private final ActiveFaults active;
     private final Triggers triggers;
     private final FaultRecords records;
+    private final Pacer pacer;
+    private volatile Predicate<PlanEntry> isFinal = entry -> false;
     private volatile long loadEnd = Long.MAX_VALUE;
 
     Injector(
@@ -49,7 +53,9 @@ final class Injector {
             Watch watch,
             ActiveFaults active,
             Triggers triggers,
-            FaultRecords records) {
+            FaultRecords records,
+            Pacer pacer) {
+        this.pacer = pacer;
         this.field = clock.field();
         this.topology = field.system().topology(field.cluster().names());
         this.clock = clock;
@@ -62,7 +68,8 @@ final class Injector {
     }
 
     /** Notes when the load ends, and arms the triggers. */
-    void start(Duration timeLimit) {
+    void start(Duration timeLimit, Predicate<PlanEntry> finalRestarts) {
+        isFinal = finalRestarts;
         loadEnd = timeLimit.toNanos();
         if (!triggers.isEmpty()) {
             triggers.start(loadEnd - endMargin());
@@ -89,6 +96,14 @@ final class Injector {
     }
 
     private String injectPlanned(PlanEntry planned) {
+        if (isFinal.test(planned)) {
+            return injectFinal((Scheduled) planned);
+        }
+        if (planned instanceof Planned random
+                && !plan.offsets().containsKey(random.number())
+                && !pacer.await(random, loadEnd - endMargin())) {
+            return planned.name() + " left out: the cluster is still recovering";
+        }
         long asked = clock.now();
         inspectBefore(planned, asked);
         if (planned instanceof Scheduled scheduled) {
@@ -96,9 +111,17 @@ final class Injector {
         }
         List<String> nodes = field.cluster().names();
         Planned random = (Planned) planned;
-        List<String> leaders = awaitLeaders(
-                known -> random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
-        Optional<Planned> placed = new Placement(plan, nodes, leaders, quorums()).place(random, active.faults());
+        // Nodes that are starting are slow to say who leads.
+        boolean needsLeader = random.aim().map(Aim::needsLeader).orElse(random.target() == Target.LEADER);
+        List<String> leaders = pacer.isRecovering() && !needsLeader
+                ? List.of()
+                : awaitLeaders(known ->
+                        random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
+        Placement placement = new Placement(plan, nodes, leaders, quorums(), pacer::allowsRandom);
+        Optional<Planned> placed = placement.place(
+                random,
+                Stream.concat(active.faults().stream(), triggers.imminent().stream())
+                        .toList());
         if (placed.isEmpty()) {
             return planned.name() + " left out: the active faults leave no room for it";
         }
@@ -107,6 +130,17 @@ final class Injector {
             return planned.name() + " left out: the load is about to end";
         }
         return begin(placed.get(), fault, leaders, null);
+    }
+
+    /** A restart shows what is wrong on a node's disk only if the node has first caught up in memory. */
+    private String injectFinal(Scheduled restart) {
+        if (!pacer.awaitRecovery(loadEnd - 2 * endMargin())) {
+            return restart.name() + " left out: the cluster has not recovered";
+        }
+        inspectBefore(restart, clock.now());
+        List<String> leaders = field.leaders(topology);
+        Scheduled now = new Scheduled(restart.number(), restart.fault(), Duration.ofNanos(clock.now()), restart.hold());
+        return begin(now, restart.fault(), leaders, null);
     }
 
     private String injectScheduled(Scheduled entry) {
@@ -121,7 +155,9 @@ final class Injector {
     private String injectTriggered(Firing firing) {
         Scheduled entry = firing.entry();
         try {
-            return begin(entry, entry.fault(), firing.leaders(), firing);
+            return triggers.confirm(firing)
+                    ? begin(entry, entry.fault(), firing.leaders(), firing)
+                    : entry.name() + " left out: its moment has passed";
         } finally {
             triggers.injected(firing, active.find(entry.number()).map(any -> untilHeal(entry)));
         }
@@ -186,7 +222,7 @@ final class Injector {
             Long healed = windows.get(windows.size() - 1).healEnd;
             recent = healed == null || now - healed < RECENT_NANOS;
         }
-        if (clock.isRealTime() && recent) {
+        if (clock.isRealTime() && (recent || pacer.isRecovering())) {
             watch.checkProcesses("before " + planned.name(), active.expectedDown());
         } else {
             watch.check("before " + planned.name(), active.expectedDown());

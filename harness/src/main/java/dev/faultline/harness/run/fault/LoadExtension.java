@@ -6,17 +6,21 @@ import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,8 @@ public final class LoadExtension {
     private final FaultPlan plan;
     private final Injector injector;
     private final FaultRecords records;
+    private final Duration timeLimit;
+    private final Predicate<PlanEntry> isFinal;
     private final Duration end;
     private final Consumer<List<String>> announce;
 
@@ -39,9 +45,15 @@ public final class LoadExtension {
     private boolean injecting;
     private boolean over;
 
-    /** @param announce receives the faults for which the load goes on, once */
+    /**
+     * @param missingKinds whether the kinds of the random faults are requested
+     * @param isFinal the final restarts, which are all requested and come after the time limit
+     * @param announce receives the faults for which the load goes on, once
+     */
     LoadExtension(
             FaultPlan plan,
+            boolean missingKinds,
+            Predicate<PlanEntry> isFinal,
             Injector injector,
             FaultRecords records,
             Duration timeLimit,
@@ -51,14 +63,24 @@ public final class LoadExtension {
         this.records = records;
         this.end = timeLimit.multipliedBy(2);
         this.announce = announce;
-        requested.putAll(plan.variants());
-        Set<Integer> ofVariants = new HashSet<>();
-        plan.variants().values().forEach(ofVariants::addAll);
+        this.timeLimit = timeLimit;
+        this.isFinal = isFinal;
+        if (missingKinds) {
+            requested.putAll(plan.variants());
+            Set<Integer> ofVariants = new HashSet<>();
+            plan.variants().values().forEach(ofVariants::addAll);
+            plan.faults().stream()
+                    .filter(entry -> entry instanceof Planned && !ofVariants.contains(entry.number()))
+                    .forEach(entry -> requested
+                            .computeIfAbsent(entry.kind(), any -> new ArrayList<>())
+                            .add(entry.number()));
+        }
         plan.faults().stream()
-                .filter(entry -> !ofVariants.contains(entry.number()))
-                .forEach(entry -> requested
-                        .computeIfAbsent(entry.kind(), any -> new ArrayList<>())
-                        .add(entry.number()));
+                .filter(isFinal)
+                .forEach(entry -> requested.put(
+                        "the final restart of "
+                                + String.join(" ", ((Scheduled) entry).fault().targets()),
+                        List.of(entry.number())));
     }
 
     /** The requested kinds and variants of which no fault has begun. */
@@ -110,7 +132,9 @@ public final class LoadExtension {
                 injector.extend(end);
                 wanted.entries().forEach(entry -> tried.add(entry.number()));
                 Generator steps = Interleaving.of(wanted, injector::untilHeal, end, Duration.ZERO);
-                return then(sleep(plan.gap()), steps, operations()).next(context);
+                Duration early = isFinal.test(wanted.first()) ? timeLimit.minusNanos(context.now()) : Duration.ZERO;
+                return then(sleep(Collections.max(List.of(plan.gap(), early))), steps, operations())
+                        .next(context);
             }
         }
         // The load goes on for one more gap, in which the recovery from the last fault can be measured.

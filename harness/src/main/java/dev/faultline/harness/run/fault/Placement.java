@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
  * other draws, then a single node as the target, and last the other shapes of the kind.
  *
  * @param leaders the known leader of each group
+ * @param allowed whether the nodes that are still recovering leave room for a fault
  */
-record Placement(FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums) {
+record Placement(FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums, Predicate<Fault> allowed) {
     private static final int DRAWS = 24;
 
     /** The first variant that also leaves room for the next fault of its group, else the first that fits; empty if none fits. */
@@ -74,7 +76,9 @@ record Placement(FaultPlan plan, List<String> nodes, List<String> leaders, Quoru
 
     private boolean fits(Planned variant, List<Fault> active) {
         Fault fault = variant.resolveAmong(nodes, leaders);
-        return active.stream().allMatch(other -> Claim.conflict(other, fault).isEmpty())
+        return allowed.test(fault)
+                && active.stream()
+                        .allMatch(other -> Claim.conflict(other, fault).isEmpty())
                 && (active.isEmpty() || findsWrites(fault, active));
     }
 

@@ -9,6 +9,9 @@ import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +25,7 @@ final class RecoveryWatch {
     private final Field field;
     private final List<FaultKind> plugIns;
     private final long origin;
+    private final Set<String> awaited = ConcurrentHashMap.newKeySet();
     private @Nullable Long recoveredAt;
     private String amiss = "";
     private int looks;
@@ -44,15 +48,35 @@ final class RecoveryWatch {
         recoveredAt = null;
     }
 
+    /** Notes that these nodes have yet to recover from a fault. */
+    void awaits(Set<String> nodes) {
+        awaited.addAll(nodes);
+    }
+
+    /** The nodes of the faults whose heal began after the last recovery. Any thread may read them. */
+    Set<String> awaited() {
+        return awaited;
+    }
+
+    boolean isHurried() {
+        return hurry;
+    }
+
     /** Waits until the system calls itself recovered; remembers when that was first seen since {@link #reset}. */
     boolean await(Duration patience) {
+        return await(patience, () -> false);
+    }
+
+    /** @param givesUp is asked after each look that found something amiss */
+    boolean await(Duration patience, BooleanSupplier givesUp) {
         Await.until(field.clock(), patience, PACE, () -> {
             amiss = look();
             looks++;
-            if (amiss.isEmpty() && recoveredAt == null) {
-                recoveredAt = field.clock().nanos() - origin;
+            if (amiss.isEmpty()) {
+                awaited.clear();
+                recoveredAt = recoveredAt == null ? (Long) (field.clock().nanos() - origin) : recoveredAt;
             }
-            return hurry || amiss.isEmpty();
+            return hurry || amiss.isEmpty() || givesUp.getAsBoolean();
         });
         return amiss.isEmpty();
     }
@@ -73,7 +97,7 @@ final class RecoveryWatch {
      *
      * @param healedAt when the last fault was healed; null when there was none
      */
-    Recovery recover(@Nullable Long healedAt, Duration patience) {
+    Recovery recover(@Nullable Long healedAt, Duration patience, Restarts restarts) {
         long from = healedAt != null ? healedAt : field.clock().nanos() - origin;
         List<String> left = new ArrayList<>();
         Await.until(field.clock(), patience, PACE, () -> {
@@ -88,10 +112,22 @@ final class RecoveryWatch {
         boolean healed = left.isEmpty();
         boolean known = recoveredAt != null;
         looks = 0;
-        boolean recovered = healed && await(patience);
+        boolean recovered = healed
+                && await(patience, () -> {
+                    retry(restarts);
+                    return false;
+                });
         String seen = looks == 1 && !known ? Recovery.AT_FIRST_LOOK : "seen";
         String detail = recovered ? seen : healed ? amiss : "still in force: " + String.join("; ", left);
         return new Recovery(from, recovered ? recoveredAt : null, field.system().recoveryCriterion(), detail);
+    }
+
+    private static void retry(Restarts restarts) {
+        try {
+            restarts.retry();
+        } catch (RuntimeException e) {
+            LOG.warn("a node that had exited could not be started again", e);
+        }
     }
 
     /** The earlier result, unless the system was recovered then and no longer is. */

@@ -2,6 +2,7 @@ package dev.faultline.harness.fault.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.fault.internal.trap.Loss;
 import org.junit.jupiter.api.Test;
 
 class LossTest {

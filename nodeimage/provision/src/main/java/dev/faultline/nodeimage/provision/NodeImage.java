@@ -37,6 +37,7 @@ final class NodeImage {
             "disk/operations.c",
             "disk/state.c",
             "disk/loss.c",
+            "disk/points.c",
             "disk/damage.c",
             "disk/control.c",
             "guest/gate.c",

@@ -1,5 +1,6 @@
 package dev.faultline.hunt.internal;
 
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
@@ -9,7 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,11 @@ public final class Coverage {
     private final Map<String, Tally> styles = new LinkedHashMap<>();
     private final Map<String, Long> faults = new LinkedHashMap<>();
     private final List<RoundResult> listed = new ArrayList<>();
+    private final Map<String, Long> symptoms = new LinkedHashMap<>();
+    private final SortedSet<String> pointsSeen = new TreeSet<>();
+    private final SortedSet<String> pointsTried = new TreeSet<>();
+    private boolean agedInVain;
+    private boolean aged;
     private Tally total = Tally.NONE;
     private @Nullable RoundResult suspicious;
     private int missedFailovers;
@@ -30,7 +39,7 @@ public final class Coverage {
     public Coverage(Scope scope) {
         this.scope = scope;
         scope.checks().forEach(check -> workloads.put(check.name(), Tally.NONE));
-        scope.faults().forEach(fault -> faults.put(fault.word(), 0L));
+        scope.faultWords().forEach(word -> faults.put(word, 0L));
         Stream.of(Style.values())
                 .filter(style -> style.weight(scope) > 0)
                 .forEach(style -> styles.put(style.word(), Tally.NONE));
@@ -48,6 +57,15 @@ public final class Coverage {
             result.faultsProved().forEach((word, count) -> faults.merge(word, count, Long::sum));
         }
         missedFailovers += result.missedFailover() ? 1 : 0;
+        result.symptoms().forEach(symptom -> symptoms.merge(symptom, 1L, Long::sum));
+        Observed seen = result.observed();
+        pointsSeen.addAll(seen.points().keySet());
+        if (result.isConclusive()) {
+            seen.sprung().forEach(trap -> pointsTried.add(trap.split(" ", 2)[1]));
+        }
+        aged |= seen.createdFilesUndisturbed();
+        agedInVain |=
+                result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed();
         if (result.suspicious() && suspicious == null) {
             suspicious = result;
         }
@@ -57,23 +75,34 @@ public final class Coverage {
     }
 
     /** A violation that has not been run again yet. */
-    public Finding finding(RoundResult round) {
-        List<String> optional = scope.faults().stream()
-                .filter(fault -> !fault.byDefault())
-                .map(AllowedFault::word)
+    public Finding finding(RoundResult round, List<String> shown) {
+        List<String> optional = Stream.concat(
+                        scope.faults().stream()
+                                .filter(fault -> !fault.byDefault())
+                                .map(AllowedFault::word),
+                        scope.reach().traps().stream()
+                                .filter(effect -> effect != TrapEffect.KILL)
+                                .map(Scope.Reach::word))
                 .filter(round.faultsProved()::containsKey)
                 .toList();
-        return new Finding(round, optional, 0, false, null);
+        return new Finding(round, shown, optional, 0, false, null);
     }
 
     /** The state of the hunt so far; {@link HuntRecord} describes the parameters. */
     public HuntRecord record(
-            long seed, String command, double seconds, @Nullable Double loadShare, @Nullable Finding finding) {
+            long seed, String command, double seconds, @Nullable Double loadShare, List<Finding> findings) {
+        Finding finding = findings.isEmpty() ? null : findings.get(0);
         Optional<String> doubt = doubt();
         String verdict = finding != null ? "invalid" : doubt.isPresent() ? "unknown" : "valid";
-        String sentence = finding != null
-                ? "round " + finding.round().number() + ": " + finding.round().reason()
-                : doubt.orElseGet(this::summary);
+        String sentence = findings.size() > 1
+                ? findings.size() + " findings: "
+                        + findings.stream()
+                                .flatMap(one -> one.symptoms().stream())
+                                .collect(Collectors.joining("; "))
+                : finding != null
+                        ? "round " + finding.round().number() + ": "
+                                + finding.round().reason()
+                        : doubt.orElseGet(this::summary);
         return new HuntRecord(
                 scope.system().name(),
                 seed,
@@ -87,6 +116,11 @@ public final class Coverage {
                 new LinkedHashMap<>(faults),
                 notCovered(),
                 finding,
+                findings,
+                new LinkedHashMap<>(symptoms),
+                scope.reach().traps().isEmpty()
+                        ? null
+                        : new HuntRecord.Points(List.copyOf(pointsSeen), List.copyOf(pointsTried)),
                 List.copyOf(listed));
     }
 
@@ -95,8 +129,9 @@ public final class Coverage {
     }
 
     private String summary() {
-        return "no violation in %s of %s, with %s and %s"
+        return "no %sviolation in %s of %s, with %s and %s"
                 .formatted(
+                        symptoms.isEmpty() ? "" : "new ",
                         counted(total.conclusive(), "conclusive round"),
                         String.format(Locale.ROOT, "%,d", total.rounds()),
                         counted(total.ok(), "successful operation"),
@@ -140,6 +175,11 @@ public final class Coverage {
             long rounds = styles.getOrDefault(Style.FAILOVER.word(), Tally.NONE).rounds();
             lines.add("availability: in " + missedFailovers + " of " + rounds
                     + " failover rounds, the majority served no client during the first fault");
+        }
+        if (agedInVain && !aged) {
+            lines.add(
+                    "old states: no node created a file under load before the first fault, so the system probably took no snapshot;"
+                            + " list a variable for its snapshot interval in x-faultline.guarantees.variables");
         }
         lines.addAll(scope.leftOut());
         return lines;

@@ -37,14 +37,8 @@ record FaultMix(
         List<String> targets = scope.targets();
         FaultMix mix = switch (style) {
             case NO_FAULTS -> new FaultMix(List.of(), targets, Duration.ZERO, Duration.ZERO, 1, ROUND);
-            case CRASHES ->
-                new FaultMix(
-                        List.of(own.get(own.size() - 1 - turn % own.size()).word()),
-                        turn < own.size() || dice.below(2) == 0 ? narrowed(targets, "all") : targets,
-                        millis(100, 500, dice),
-                        millis(1000, 2000, dice),
-                        1,
-                        CRASH_ROUND);
+            case CRASHES -> crashes(own, turn, scope, dice);
+            case CRASH_POINTS, TRIGGERS, AGED -> provoking(own, scope, dice);
             case FAILOVER -> failover(own, turn, targets, lessons.failoverHold(), dice);
             case MAINTENANCE -> maintenance(own, scope, dice);
             case MIX ->
@@ -66,6 +60,41 @@ record FaultMix(
                         ROUND);
         };
         return mix.fitted(style == Style.GUIDED ? 1 : lessons.intervalFactor(style));
+    }
+
+    /** In real time the interval begins when the nodes answer, and most kills spare a majority, so that writes go on between them. */
+    private static FaultMix crashes(List<AllowedFault> own, int turn, Scope scope, Dice dice) {
+        List<String> words = List.of(own.get(own.size() - 1 - turn % own.size()).word());
+        List<String> targets = scope.targets();
+        if (scope.reach().realTime()) {
+            boolean all = !words.get(0).startsWith("kill") && turn < own.size();
+            return new FaultMix(
+                    words,
+                    all ? narrowed(targets, "all") : targets,
+                    millis(100, 200, dice),
+                    millis(100, 400, dice),
+                    1,
+                    CRASH_ROUND);
+        }
+        return new FaultMix(
+                words,
+                turn < own.size() || dice.below(2) == 0 ? narrowed(targets, "all") : targets,
+                millis(100, 500, dice),
+                millis(1000, 2000, dice),
+                1,
+                CRASH_ROUND);
+    }
+
+    /** Restarts, elections and maintenance actions make a system do what it rarely does. */
+    private static FaultMix provoking(List<AllowedFault> own, Scope scope, Dice dice) {
+        List<String> words = new ArrayList<>();
+        scope.kill().ifPresent(kill -> words.add(kill.word()));
+        List<AllowedFault> others =
+                own.stream().filter(fault -> !words.contains(fault.word())).toList();
+        if (!others.isEmpty()) {
+            words.addAll(some(others, 1, dice));
+        }
+        return new FaultMix(words, scope.targets(), millis(200, 2000, dice), millis(1000, 2500, dice), 1, CRASH_ROUND);
     }
 
     private static FaultMix failover(List<AllowedFault> own, int turn, List<String> targets, Duration hold, Dice dice) {
@@ -144,13 +173,16 @@ record FaultMix(
         if (words.isEmpty()) {
             return timed;
         }
-        return timed.with(Setting.FAULTS, words)
+        return withManyFaults(timed)
+                .with(Setting.FAULTS, words)
                 .with(Setting.TARGETS, targets)
                 .with(Setting.FAULT_HOLD, hold)
                 .with(Setting.FAULT_INTERVAL, interval)
-                .with(Setting.OVERLAP, overlap)
-                .with(Setting.SAFETY_ONLY, true)
-                // A later round draws the faults for which this one has no time.
-                .withEntry(Setting.OPTIONS, ExtendLoad.OPTION.name(), "no");
+                .with(Setting.OVERLAP, overlap);
+    }
+
+    /** Operations need not succeed during the faults, and a later round draws the faults for which this one has no time. */
+    static TestSettings withManyFaults(TestSettings settings) {
+        return settings.with(Setting.SAFETY_ONLY, true).withEntry(Setting.OPTIONS, ExtendLoad.OPTION.name(), "no");
     }
 }

@@ -1,10 +1,12 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -21,9 +23,12 @@ import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.hunt.internal.Scope.Check;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,14 +42,40 @@ import org.jspecify.annotations.Nullable;
  * @param options each applies to the workloads that accept it
  * @param faults may contain {@code default}, which stands for kills, pauses, network faults and maintenance actions
  * @param nodes null lets the hunt choose
+ * @param variables the values that the hunt may give to variables of the Compose file
  */
 public record Guarantees(
         List<String> workloads,
         Map<String, String> options,
         List<String> faults,
         List<String> targets,
-        @Nullable Integer nodes) {
+        @Nullable Integer nodes,
+        Map<String, List<String>> variables) {
     private static final String DEFAULT = "default";
+    private static final String TRAP = "trap:";
+    private static final String FIRST_START = TRAP + "first-start";
+
+    /** The traps that the disk faults of these words bring with them. */
+    private static final Map<String, List<TrapEffect>> TRAPS_OF = Map.of(
+            DEFAULT,
+            List.of(TrapEffect.KILL),
+            "disk",
+            List.of(
+                    TrapEffect.KILL,
+                    TrapEffect.LOSE,
+                    TrapEffect.TORN,
+                    TrapEffect.EIO,
+                    TrapEffect.FULL,
+                    TrapEffect.DELAY),
+            "disk:lose",
+            List.of(TrapEffect.LOSE),
+            "disk:torn",
+            List.of(TrapEffect.TORN),
+            "disk:eio",
+            List.of(TrapEffect.EIO),
+            "disk:full",
+            List.of(TrapEffect.FULL));
+
     private static final List<String> DEFAULT_FAULTS =
             List.of("kill", "pause", "partition", "slow", "loss", "connection");
 
@@ -63,7 +94,63 @@ public record Guarantees(
         TestBuilder trial = trial(system, checks.get(0), sizes.get(0), provider).targets(aims);
         trial.build(new Seed(0));
         List<AllowedFault> allowed = faults(system, trial, leftOut);
-        return new Scope(system, checks, allowed, aims, sizes, leftOut);
+        Scope.Reach reach = provider.hasCapability(Capability.VIRTUAL_TIME)
+                        && faults.stream().noneMatch(word -> word.startsWith(TRAP))
+                ? new Scope.Reach(false, List.of(), false, Map.of())
+                : reach(trial, provider, leftOut);
+        return new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
+    }
+
+    private Scope.Reach reach(TestBuilder trial, ProviderSource provider, List<String> leftOut) {
+        Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), Scope.Reach::word);
+        Set<TrapEffect> effects = EnumSet.noneOf(TrapEffect.class);
+        for (String word : faults.isEmpty() ? List.of(DEFAULT) : faults) {
+            effects.addAll(TRAPS_OF.getOrDefault(word, List.of()));
+            if (word.startsWith(TRAP) && !word.equals(FIRST_START)) {
+                if (!named.containsKey(word)) {
+                    throw Words.unknown(
+                            "--faults",
+                            "trap",
+                            word,
+                            Stream.concat(named.keySet().stream(), Stream.of(FIRST_START))
+                                    .toList());
+                }
+                effects.add(named.get(word));
+            }
+        }
+        boolean firstStart = faults.contains(FIRST_START);
+        if (firstStart && effects.stream().noneMatch(TrapEffect::crashes)) {
+            effects.add(TrapEffect.KILL);
+        }
+        Optional<String> obstacle = effects.isEmpty() ? Optional.empty() : obstacleToTraps(trial, provider, firstStart);
+        if (obstacle.isPresent()) {
+            if (faults.stream().anyMatch(word -> word.startsWith(TRAP))) {
+                throw new IllegalArgumentException("--faults: " + obstacle.get());
+            }
+            leftOut.add("crash points: " + obstacle.get());
+            effects.clear();
+        }
+        variables.forEach((name, values) -> {
+            if (values.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "x-faultline.guarantees.variables." + name + ": needs at least one value");
+            }
+        });
+        return new Scope.Reach(true, List.copyOf(effects), firstStart, variables);
+    }
+
+    private static Optional<String> obstacleToTraps(TestBuilder trial, ProviderSource provider, boolean firstStart) {
+        if (provider.hasCapability(Capability.VIRTUAL_TIME)
+                || (firstStart && !provider.hasCapability(Capability.LOCAL_CONTAINERS))) {
+            return Optional.of("provider " + provider.name() + " cannot set such traps; use provider docker");
+        }
+        try {
+            FaultKind unused = kind("disk", trial);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(
+                    "traps need disk faults: " + String.valueOf(e.getMessage()).replaceFirst("^--faults: ", ""));
+        }
     }
 
     private List<Check> checks(SystemUnderTest system, Map<String, Workload<?>> known, List<String> leftOut) {
@@ -161,7 +248,7 @@ public record Guarantees(
                 .toList();
         List<String> asked = faults.isEmpty() ? List.of(DEFAULT) : faults;
         List<String> words = asked.stream()
-                .filter(word -> !word.equals("none"))
+                .filter(word -> !word.equals("none") && !word.startsWith(TRAP))
                 .flatMap(word -> word.equals(DEFAULT) ? defaults.stream() : Stream.of(word))
                 .distinct()
                 .toList();

@@ -21,13 +21,12 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs rounds until one finds a violation or the budget is spent.
+ * Runs rounds until the budget is spent, or one finds a new violation and the hunt is not to go on.
  *
  * <p>A round is planned from the results of all rounds except the last few before it, whether or not those have
  * finished, and results are reported in the order of the rounds. So timing does not change the sequence of rounds.
@@ -47,6 +46,7 @@ public final class Hunt {
     private final Scope scope;
     private final Planner planner;
     private final Limits limits;
+    private final Findings findings;
     private final Clock clock;
     private final LoadTurns turns;
     private final Consumer<RoundResult> listener;
@@ -62,18 +62,16 @@ public final class Hunt {
     private int keptInconclusive;
     private int keptSuspicious;
     private boolean stopped;
-    private @Nullable Violation violation;
+    private boolean found;
 
     /**
      * When a hunt ends, and how its rounds share the machine.
      *
      * @param parallel how many clusters exist at once
      * @param realTime false in simulation
+     * @param keepGoing whether the hunt goes on after a violation
      */
-    public record Limits(Duration budget, int rounds, int parallel, boolean realTime) {}
-
-    /** An invalid round, and the test that repeats it. */
-    public record Violation(RoundResult round, Test test) {}
+    public record Limits(Duration budget, int rounds, int parallel, boolean realTime, boolean keepGoing) {}
 
     /** A round from its planning until it is reported. */
     private static final class Entry {
@@ -94,7 +92,15 @@ public final class Hunt {
     }
 
     /** @param listener receives each round's result, in order; rounds that were stopped early are left out */
-    public Hunt(Scope scope, RoundTests tests, Seed seed, Limits limits, Clock clock, Consumer<RoundResult> listener) {
+    public Hunt(
+            Scope scope,
+            RoundTests tests,
+            Seed seed,
+            Limits limits,
+            Findings findings,
+            Clock clock,
+            Consumer<RoundResult> listener) {
+        this.findings = findings;
         this.scope = scope;
         this.planner = new Planner(scope, tests, seed, this::keeps);
         this.limits = limits;
@@ -103,11 +109,10 @@ public final class Hunt {
         this.listener = listener;
     }
 
-    /** Hunts, and returns the round that found a violation. */
-    public Optional<Violation> run(Provider provider, Path results) throws InterruptedException {
+    /** Hunts, and adds the violations to the findings. */
+    public void run(Provider provider, Path results) throws InterruptedException {
         began = clock.nanos();
         new Sweep(provider, results, clock, limits.parallel(), this::keeps, new Watch()).run(new Tests(), any -> {});
-        return Optional.ofNullable(violation);
     }
 
     /** Starts no more rounds and stops those that run. Any thread may call it. */
@@ -175,7 +180,9 @@ public final class Hunt {
     private synchronized void checked(Entry entry, RoundResult result, Outcome outcome) {
         entry.result = result;
         boolean keep = result.violated()
-                ? violation == null
+                ? !found
+                        && findings.improves(
+                                new Findings.Violation(result, entry.round.test(), entry.round.variables()))
                 : !entry.cutShort
                         && !result.isConclusive()
                         && (result.suspicious() ? keptSuspicious++ : keptInconclusive++) < KEPT_MAX;
@@ -191,19 +198,22 @@ public final class Hunt {
         while (!unreported.isEmpty() && unreported.element().finished) {
             Entry next = unreported.remove();
             RoundResult result = requireNonNull(next.result);
-            if (violation == null && (!next.cutShort || result.violated())) {
-                report(result, next.round.test());
+            if (!found && (!next.cutShort || result.violated())) {
+                report(result, next.round);
             }
         }
         notifyAll();
     }
 
-    private void report(RoundResult result, Test test) {
+    private void report(RoundResult result, Round round) {
+        if (result.violated() && result.run() != null) {
+            findings.add(new Findings.Violation(result, round.test(), round.variables()));
+        }
         listener.accept(result);
         unlearned.add(result);
         crashes += result.crashed() ? 1 : 0;
-        if (result.violated()) {
-            violation = new Violation(result, test);
+        if (findings.isNew(result) && !limits.keepGoing()) {
+            found = true;
             stop();
         } else if (crashes == CRASHES_AT_START_MAX && crashes == result.number()) {
             stop();

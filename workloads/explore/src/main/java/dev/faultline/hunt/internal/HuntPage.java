@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -79,9 +80,12 @@ public record HuntPage(Path folder) {
         html.leaf("p", HuntText.time(hunt) + ".", "class", "q");
         html.leaf("p", TERMS, "class", "q");
         command(html, hunt.command());
-        Finding finding = hunt.finding();
-        if (finding != null) {
-            finding(html, finding);
+        hunt.findings().forEach(finding -> finding(html, finding, hunt));
+        List<String> known = HuntText.known(hunt);
+        if (!known.isEmpty()) {
+            section(html, "Known symptoms");
+            known.forEach(line -> html.leaf("p", line, "style", WRAPS));
+            html.close();
         }
         tallies(html, "Workloads", "workload", hunt.workloads());
         tallies(html, "Styles", "style", hunt.styles());
@@ -92,6 +96,7 @@ public record HuntPage(Path folder) {
             }
         });
         html.close().close().close();
+        crashPoints(html, hunt);
         section(html, "Not covered");
         hunt.notCovered().forEach(line -> html.leaf("p", line, "class", "q"));
         html.close();
@@ -100,8 +105,32 @@ public record HuntPage(Path folder) {
         html.close().close().close();
     }
 
-    private void finding(Html html, Finding finding) {
-        section(html, "Violation");
+    private static void crashPoints(Html html, HuntRecord hunt) {
+        HuntRecord.Points points = hunt.crashPoints();
+        if (points == null || points.seen().isEmpty()) {
+            return;
+        }
+        section(html, "Crash points")
+                .leaf(
+                        "p",
+                        "A trap sprang at " + points.tried().size() + " of the "
+                                + points.seen().size() + " kinds of file call that the rounds saw under load.",
+                        "class",
+                        "q");
+        PlainPage.table(html, true, "call and file", "tried");
+        points.seen()
+                .forEach(point -> html.open("tr")
+                        .leaf("td", point, "class", "rs", "data-l", "call and file", "style", WRAPS)
+                        .leaf("td", points.tried().contains(point) ? "yes" : "no", "data-l", "tried")
+                        .close());
+        html.close().close().close();
+    }
+
+    private void finding(Html html, Finding finding, HuntRecord hunt) {
+        section(html, "Violation").leaf("p", HuntText.symptoms(finding, hunt), "style", WRAPS);
+        if (hunt.findings().size() > 1) {
+            html.leaf("p", HuntText.reason(finding.round()), "class", "q", "style", WRAPS);
+        }
         link(
                         html.open("p"),
                         "Report of round " + finding.round().number(),

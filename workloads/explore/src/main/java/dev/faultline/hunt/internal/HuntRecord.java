@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param loadShare the fraction of that time in which clients ran; null in simulation
  * @param faultsProved by allowed kind of fault, how many were proved in conclusive rounds
  * @param notCovered what the hunt says nothing about, one line each
+ * @param finding the first of the findings
+ * @param findings one for each new symptom, or for several that one round shows
+ * @param symptoms in how many rounds each occurred, whether new or known
+ * @param crashPoints null if the hunt may set no traps
  * @param rounds the first rounds, and later ones that were not valid, up to a limit
  */
 public record HuntRecord(
@@ -28,7 +32,13 @@ public record HuntRecord(
         Map<String, Long> faultsProved,
         List<String> notCovered,
         @Nullable Finding finding,
+        List<Finding> findings,
+        Map<String, Long> symptoms,
+        @Nullable Points crashPoints,
         List<RoundResult> rounds) {
+
+    /** The crash points that the rounds have seen under load, and those of them at which a trap has sprung. */
+    public record Points(List<String> seen, List<String> tried) {}
 
     /** The number of rounds, of conclusive rounds, and of the operations that succeeded in the latter. */
     public record Tally(long rounds, long conclusive, long ok) {
@@ -44,6 +54,7 @@ public record HuntRecord(
     /**
      * A violation.
      *
+     * @param symptoms those for which this round is the example
      * @param optionalFaults the round's faults that a hunt injects only on request, such as power loss
      * @param retries how often the round was run again
      * @param recurred whether the last of these runs showed the same violation
@@ -51,10 +62,16 @@ public record HuntRecord(
      */
     public record Finding(
             RoundResult round,
+            List<String> symptoms,
             List<String> optionalFaults,
             int retries,
             boolean recurred,
             @Nullable Shrunk shrunk) {
+        /** The shortest command that has shown it. */
+        public String shortestCommand() {
+            return shrunk == null ? round.command() : shrunk.command();
+        }
+
         /** Whether it happened again, as a phrase. */
         public String recurrence() {
             if (retries == 0) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -21,9 +22,7 @@ public final class HuntText {
     public static String headline(Scope scope) {
         return "hunting in " + scope.system().name() + " · "
                 + scope.checks().stream().map(Scope.Check::name).collect(Collectors.joining(" ")) + " · "
-                + (scope.faults().isEmpty()
-                        ? "no faults"
-                        : scope.faults().stream().map(Scope.AllowedFault::word).collect(Collectors.joining(" ")));
+                + (scope.faultWords().isEmpty() ? "no faults" : String.join(" ", scope.faultWords()));
     }
 
     /** One line; then the reason if the round was not valid, and its directory if that was kept. */
@@ -43,6 +42,9 @@ public final class HuntText {
         } else if (!round.verdict().equals("valid")) {
             lines.add(INDENT + reason(round));
         }
+        if (!round.symptoms().isEmpty()) {
+            lines.add(INDENT + "symptoms: " + String.join("; ", round.symptoms()));
+        }
         if (round.run() != null) {
             lines.add(INDENT + "kept in " + round.run());
         }
@@ -60,11 +62,13 @@ public final class HuntText {
     }
 
     /** What was covered and what was not, and the verdict. */
-    public static List<String> result(HuntRecord hunt) {
+    public static List<String> result(HuntRecord hunt, boolean keptGoing) {
         List<String> lines = new ArrayList<>();
         lines.add("  time       " + time(hunt));
         Finding finding = hunt.finding();
-        if (finding == null) {
+        points(hunt).ifPresent(text -> lines.add("  covered    " + text));
+        known(hunt).forEach(text -> lines.add("  known      " + text));
+        if (finding == null || keptGoing) {
             covered(
                     lines,
                     "number of conclusive rounds (passed, and some operation succeeded) per workload",
@@ -77,13 +81,42 @@ public final class HuntText {
             hunt.notCovered().forEach(line -> lines.add("  left out   " + line));
         }
         lines.add(hunt.verdict().toUpperCase(Locale.ROOT) + "  " + hunt.sentence());
-        if (finding != null) {
+        if (finding != null && hunt.findings().size() == 1) {
             notes(finding).forEach(note -> lines.add("  " + note));
         }
         return lines;
     }
 
-    static List<String> notes(Finding finding) {
+    static Optional<String> points(HuntRecord hunt) {
+        return Optional.ofNullable(hunt.crashPoints())
+                .filter(points -> !points.seen().isEmpty())
+                .map(points -> "crash points: " + points.tried().size() + " tried of "
+                        + points.seen().size() + " seen");
+    }
+
+    /** The symptoms that occurred and are no findings, because the user has listed them. */
+    static List<String> known(HuntRecord hunt) {
+        return hunt.symptoms().keySet().stream()
+                .filter(symptom ->
+                        hunt.findings().stream().noneMatch(one -> one.symptoms().contains(symptom)))
+                .map(symptom -> counted(symptom, hunt))
+                .toList();
+    }
+
+    /** The symptoms of a finding, with the number of rounds that showed each. */
+    public static String symptoms(Finding finding, HuntRecord hunt) {
+        return finding.symptoms().stream()
+                .map(symptom -> counted(symptom, hunt))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String counted(String symptom, HuntRecord hunt) {
+        long rounds = hunt.symptoms().getOrDefault(symptom, 0L);
+        return symptom + " (" + rounds + (rounds == 1 ? " round)" : " rounds)");
+    }
+
+    /** Whether it recurred, and which of its faults the system may not claim to tolerate. */
+    public static List<String> notes(Finding finding) {
         return finding.optionalFaults().isEmpty()
                 ? List.of(finding.recurrence())
                 : List.of(

@@ -4,18 +4,31 @@ import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What earlier rounds have shown about the settings that this system needs. */
 final class Lessons {
     private static final Duration HOLD_MIN = Duration.ofSeconds(10);
     private static final Duration HOLD_MAX = Duration.ofSeconds(40);
+    private static final Duration AGE_MIN = Duration.ofSeconds(30);
+    private static final Duration AGE_MAX = Duration.ofSeconds(120);
+    private static final int CRASHES_MAX = 2;
+    private static final int PROMISING_ROUNDS = 6;
     private static final int SETBACKS_MAX = 4;
     private static final int INTERVAL_FACTOR_MAX = 4;
 
     private final Map<String, Integer> setbacks = new HashMap<>();
     private final Map<String, Integer> intervalFactors = new HashMap<>();
+    private final Map<String, Integer> crashes = new HashMap<>();
+    private final Set<String> symptoms = new HashSet<>();
+
+    /** By workload, how many of its rounds ago it last showed a new symptom. */
+    private final Map<String, Integer> sinceFinding = new HashMap<>();
+
+    private Duration age = AGE_MIN;
     private Duration failoverHold;
 
     Lessons(SystemUnderTest system) {
@@ -25,6 +38,15 @@ final class Lessons {
     void learn(RoundResult result) {
         int step = result.isConclusive() ? -1 : 1;
         setbacks.put(result.workload(), Math.max(0, Math.min(SETBACKS_MAX, setbacks(result.workload()) + step)));
+        crashes.compute(result.style(), (style, before) -> !result.crashed() ? 0 : before == null ? 1 : before + 1);
+        sinceFinding.computeIfPresent(result.workload(), (workload, rounds) -> rounds + 1);
+        if (symptoms.addAll(result.symptoms())) {
+            sinceFinding.put(result.workload(), 0);
+        }
+        Observed seen = result.observed();
+        if (result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed()) {
+            age = Collections.min(List.of(AGE_MAX, age.multipliedBy(2)));
+        }
         if (result.starved()) {
             int factor = intervalFactors.getOrDefault(result.style(), 1);
             intervalFactors.put(result.style(), Math.min(INTERVAL_FACTOR_MAX, factor + 1));
@@ -37,6 +59,21 @@ final class Lessons {
     /** How long a fault must last for the other nodes to take over. It grows whenever they did not. */
     Duration failoverHold() {
         return failoverHold;
+    }
+
+    /** How long a cluster works before its first fault in order to age. It grows whenever that brought no new file. */
+    Duration age() {
+        return age;
+    }
+
+    /** Whether the last rounds of this style could not even run, as when the system does not start on the disk that has traps. */
+    boolean keepsCrashing(Style style) {
+        return crashes.getOrDefault(style.word(), 0) >= CRASHES_MAX;
+    }
+
+    /** Whether the workload has lately shown a new symptom. Bugs tend to come in groups. */
+    boolean isPromising(String workload) {
+        return sinceFinding.getOrDefault(workload, PROMISING_ROUNDS) < PROMISING_ROUNDS;
     }
 
     /** Rises with each inconclusive round of the workload and falls with each other one. It lowers load and share. */

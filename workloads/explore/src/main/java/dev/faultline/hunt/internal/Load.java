@@ -32,7 +32,7 @@ record Load(String workload, int nodes, int clients, int rate, int timeoutSecond
      * @param turn how many rounds of this style the workload has had
      */
     static Load of(Check check, Style style, int turn, Scope scope, Lessons lessons, Dice dice) {
-        boolean heavy = style == Style.CRASHES || style == Style.NO_FAULTS;
+        boolean heavy = style == Style.CRASHES || style == Style.NO_FAULTS || style == Style.AGED;
         int drawn = heavy ? dice.below(2) : 1 + dice.below(3);
         Level level = LEVELS.get(Math.min(LEVELS.size() - 1, drawn + lessons.setbacks(check.name())));
         int nodes = turn == 0 ? scope.nodeCounts().get(0) : dice.oneOf(scope.nodeCounts());

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,9 @@ final class Planner {
 
     private static final int MAIN_WEIGHT = 4;
 
+    /** These workloads read all their data at the end, so they show what a fault at a crash point has lost. */
+    private static final List<String> DURABLE = List.of("set", "set-full", "log", "files", "queue");
+
     /** The guarantee that the user has named matters most, so its workloads get this many times their usual share. */
     private static final int NAMED_FACTOR = 4;
 
@@ -42,6 +46,7 @@ final class Planner {
     private final Seed seed;
     private final SweepExecutor.Kept kept;
     private final Lessons lessons;
+    private final TrapChoice traps;
     private final List<Check> checks;
     private final Map<String, Double> workloadTurns = new HashMap<>();
     private final Map<Style, Integer> styleTurns = new HashMap<>();
@@ -56,8 +61,9 @@ final class Planner {
      *
      * @param number from 1
      * @param search the guided search that must see the run, if the round is one of its tests
+     * @param variables those that the round sets for the Compose file
      */
-    record Round(int number, Style style, Test test, RunWatch search) {}
+    record Round(int number, Style style, Test test, RunWatch search, Map<String, String> variables) {}
 
     /** @param kept which runs keep their directory, and so need their schedule file */
     Planner(Scope scope, RoundTests tests, Seed seed, SweepExecutor.Kept kept) {
@@ -66,6 +72,7 @@ final class Planner {
         this.tests = tests;
         this.seed = seed;
         this.lessons = new Lessons(scope.system());
+        this.traps = new TrapChoice(scope);
         this.checks = scope.checks().stream()
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
@@ -73,18 +80,29 @@ final class Planner {
 
     void learn(RoundResult result) {
         lessons.learn(result);
+        traps.learn(result.observed());
     }
 
     Round next() {
         planned++;
-        Check check = Collections.min(
-                checks,
-                Comparator.comparingDouble(one -> workloadTurns.getOrDefault(one.name(), 0.0) + stride(one) / 2));
-        workloadTurns.merge(check.name(), stride(check), Double::sum);
-        Style style = Stream.of(Style.values())
-                .filter(one -> one.weight(scope) > 0)
-                .min(Comparator.comparingDouble(one -> use(check, one)))
-                .orElseThrow();
+        boolean atPoints = isTurnOfCrashPoints();
+        List<Check> durable =
+                checks.stream().filter(one -> DURABLE.contains(one.name())).toList();
+        Check check = atPoints
+                ? Collections.min(durable.isEmpty() ? checks : durable, Comparator.comparingDouble(this::useAtPoints))
+                : Collections.min(
+                        checks,
+                        Comparator.comparingDouble(
+                                one -> workloadTurns.getOrDefault(one.name(), 0.0) + stride(one) / 2));
+        if (!atPoints) {
+            workloadTurns.merge(check.name(), stride(check), Double::sum);
+        }
+        Style style = atPoints
+                ? Style.CRASH_POINTS
+                : Stream.of(Style.values())
+                        .filter(one -> one != Style.CRASH_POINTS && one.weight(scope) > 0)
+                        .min(Comparator.comparingDouble(one -> use(check, one)))
+                        .orElseThrow();
         styleTurns.merge(style, 1, Integer::sum);
         int turn = pairTurns.merge(new Pair(check.name(), style), 1, Integer::sum) - 1;
         Dice dice = seed.fork("round").fork(planned).dice();
@@ -98,13 +116,30 @@ final class Planner {
         return round(check, Style.NO_FAULTS, turn, dice);
     }
 
+    /** Crash points get their share of all rounds, whatever the number of workloads. */
+    private boolean isTurnOfCrashPoints() {
+        int all =
+                Stream.of(Style.values()).mapToInt(style -> style.weight(scope)).sum();
+        int due = (planned + 1) * Style.CRASH_POINTS.weight(scope) / all;
+        return planned > 1
+                && styleTurns.getOrDefault(Style.CRASH_POINTS, 0) < due
+                && !lessons.keepsCrashing(Style.CRASH_POINTS);
+    }
+
+    /** The first workload is the cheapest and the surest, so it gets most of these rounds. */
+    private double useAtPoints(Check check) {
+        int turns = pairTurns.getOrDefault(new Pair(check.name(), Style.CRASH_POINTS), 0);
+        return (turns + 1) * stride(check) * (check.name().equals(DURABLE.get(0)) ? 1 : MAIN_WEIGHT);
+    }
+
     private static boolean isMain(Check check) {
         return MAIN.contains(check.name());
     }
 
     /** The inverse of a workload's weight. Each inconclusive round halves its share. */
     private double stride(Check check) {
-        int weight = (isMain(check) ? MAIN_WEIGHT : 1) * (check.isNamed() ? NAMED_FACTOR : 1);
+        int weight = (isMain(check) ? MAIN_WEIGHT : 1)
+                * (check.isNamed() || lessons.isPromising(check.name()) ? NAMED_FACTOR : 1);
         return (double) (1 << lessons.setbacks(check.name())) / weight;
     }
 
@@ -117,21 +152,37 @@ final class Planner {
     private Round round(Check check, Style style, int turn, Dice dice) {
         if (style == Style.GUIDED) {
             GuidedSearch search = searches.computeIfAbsent(check.name(), any -> search(check, dice));
-            return new Round(planned, style, search.tests().next(), search);
+            return new Round(planned, style, search.tests().next(), search, Map.of());
         }
-        Test test = tests.of(check.name(), settings(check, style, turn, dice), new Seed(dice.below(SEEDS)));
-        return new Round(planned, style, test, RunWatch.NOBODY);
+        TestSettings settings = settings(check, style, turn, dice);
+        Map<String, String> variables = variables(style, dice);
+        Test test = tests.of(check.name(), settings, variables, new Seed(dice.below(SEEDS)));
+        return new Round(planned, style, test, RunWatch.NOBODY, variables);
+    }
+
+    /** Rounds that look for old states set every variable. In the others, each has its usual value half of the time. */
+    private Map<String, String> variables(Style style, Dice dice) {
+        Map<String, String> drawn = new TreeMap<>();
+        scope.reach().variables().forEach((name, values) -> {
+            if (style == Style.AGED || dice.below(2) == 0) {
+                drawn.put(name, dice.oneOf(values));
+            }
+        });
+        return drawn;
     }
 
     private GuidedSearch search(Check check, Dice dice) {
         TestSettings settings = settings(check, Style.GUIDED, 0, dice);
-        Test first = tests.of(check.name(), settings, new Seed(dice.below(SEEDS)));
+        Test first = tests.of(check.name(), settings, Map.of(), new Seed(dice.below(SEEDS)));
         return new GuidedSearch(
                 first, Integer.MAX_VALUE, tests.choosesLatency(), false, tests.drafts(check.name(), settings, kept));
     }
 
     private TestSettings settings(Check check, Style style, int turn, Dice dice) {
         TestSettings load = Load.of(check, style, turn, scope, lessons, dice).applyTo(tests.common());
-        return FaultMix.of(style, turn, scope, lessons, dice).applyTo(load);
+        FaultMix mix = FaultMix.of(style, turn, scope, lessons, dice);
+        return scope.reach().realTime()
+                ? new RealTimeRound(scope, lessons, traps).settings(style, mix, load, dice)
+                : mix.applyTo(load);
     }
 }

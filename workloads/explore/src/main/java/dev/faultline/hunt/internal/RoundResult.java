@@ -1,7 +1,9 @@
 package dev.faultline.hunt.internal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.fault.Watch;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.internal.RecordedHistory;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Vacuity;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspicious whether a node crashed by itself, the cluster did not recover, or its final reads failed, differed
  *     or were incomplete
  * @param run the run's directory; null if it was not kept
+ * @param symptoms what is wrong with an invalid round, in words that other rounds share
  */
 public record RoundResult(
         int number,
@@ -47,7 +50,15 @@ public record RoundResult(
         boolean missedFailover,
         boolean suspicious,
         String command,
-        @Nullable String run) {
+        @Nullable String run,
+        List<String> symptoms,
+        @JsonIgnore Observed observed) {
+    public RoundResult {
+        // Files of release 0.3 have neither.
+        symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
+        observed = observed == null ? Observed.NOTHING : observed;
+    }
+
     /** These checkers find a loss by what clients read at the end, and are undecided if that is incomplete. */
     private static final List<String> FINAL_READ_CHECKERS = List.of(
             "replicas",
@@ -75,6 +86,9 @@ public record RoundResult(
                 .mapToLong(VerdictRecord.Counts::ok)
                 .sum();
         boolean unknown = outcome.verdict().equals("unknown");
+        List<String> symptoms = Symptoms.of(verdict);
+        boolean unexplained =
+                unknown || (!symptoms.isEmpty() && symptoms.stream().noneMatch(Symptoms::isDeadNode));
         Test test = round.test();
         return new RoundResult(
                 round.number(),
@@ -88,9 +102,11 @@ public record RoundResult(
                 proved(faults, scope),
                 unknown && !faults.faults().isEmpty() && ok < outcome.operations() / 2,
                 checked && round.style() == Style.FAILOVER && missedFailover(faults, folder, test),
-                unknown && ok > 0 && isSuspicious(faults, verdict),
+                unexplained && ok > 0 && isSuspicious(faults, verdict),
                 outcome.command(),
-                null);
+                null,
+                symptoms,
+                checked && scope.reach().realTime() ? Observed.in(folder, faults) : Observed.NOTHING);
     }
 
     /** The exception's message, with paths relative to the run's directory, which is about to be moved. */
@@ -101,6 +117,10 @@ public record RoundResult(
     private static Map<String, Long> proved(FaultsRecord faults, Scope scope) {
         Map<String, Long> proved = new TreeMap<>();
         for (Window window : faults.faults()) {
+            if (window.proof() != null && window.proof().proved()) {
+                TrapEffect.ofShape(window.shape())
+                        .ifPresent(effect -> proved.merge(Scope.Reach.word(effect), 1L, Long::sum));
+            }
             for (AllowedFault fault : scope.faults()) {
                 if (window.proof() != null && window.proof().proved() && fault.covers(window.kind(), window.shape())) {
                     proved.merge(fault.word(), 1L, Long::sum);
@@ -158,6 +178,8 @@ public record RoundResult(
                 missedFailover,
                 suspicious,
                 command,
-                folder == null ? null : folder.toString());
+                folder == null ? null : folder.toString(),
+                symptoms,
+                observed);
     }
 }

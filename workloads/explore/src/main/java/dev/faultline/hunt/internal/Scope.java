@@ -2,11 +2,16 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a hunt may try: the guarantees that the system claims, and the faults under which it claims them.
@@ -14,6 +19,7 @@ import java.util.Map;
  * @param targets the nodes that faults may affect, as values of {@code --targets}
  * @param nodeCounts the cluster sizes to draw from; a size that is listed twice is twice as likely
  * @param leftOut the workloads and faults that the hunt does not try, each with the reason
+ * @param reach what only hunts in real time do
  */
 public record Scope(
         SystemUnderTest system,
@@ -21,7 +27,8 @@ public record Scope(
         List<AllowedFault> faults,
         List<String> targets,
         List<Integer> nodeCounts,
-        List<String> leftOut) {
+        List<String> leftOut,
+        Reach reach) {
     public Scope {
         checks = List.copyOf(checks);
         faults = List.copyOf(faults);
@@ -35,7 +42,43 @@ public record Scope(
         Check check = checks.get(0);
         int nodes = nodeCounts.get(0);
         Load load = new Load(check.name(), nodes, check.workload().group(nodes), 1, 1, check.options());
-        return tests.of(check.name(), load.applyTo(tests.common()), seed);
+        return tests.of(check.name(), load.applyTo(tests.common()), Map.of(), seed);
+    }
+
+    /**
+     * What a hunt may do to reach rare states.
+     *
+     * @param realTime false in simulation, where none of this applies
+     * @param traps the effects that it may inject at crash points
+     * @param firstStart whether it may set traps in the first start
+     * @param variables the values that it may give to variables of the Compose file
+     */
+    public record Reach(
+            boolean realTime, List<TrapEffect> traps, boolean firstStart, Map<String, List<String>> variables) {
+        public Reach {
+            traps = List.copyOf(traps);
+            variables = Collections.unmodifiableMap(new TreeMap<>(variables));
+        }
+
+        /** How {@code --faults} and the results name traps with this effect. */
+        static String word(TrapEffect effect) {
+            return "trap:" + effect.word();
+        }
+    }
+
+    /** The names of all faults that the hunt may inject. */
+    public List<String> faultWords() {
+        return Stream.concat(
+                        faults.stream().map(AllowedFault::word),
+                        reach.traps().stream().map(Reach::word))
+                .toList();
+    }
+
+    /** The kill that the system claims to tolerate, if any. */
+    Optional<AllowedFault> kill() {
+        return faults.stream()
+                .filter(fault -> fault.word().split("[:@]", 2)[0].equals("kill"))
+                .findFirst();
     }
 
     /**
@@ -66,10 +109,16 @@ public record Scope(
      * @param byDefault whether a hunt injects it without being asked to
      */
     public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
+        /** Whether its damage stays after the heal, so that several such faults could ruin a majority. */
+        boolean lasts() {
+            return word.matches("disk:(flip|truncate|lie)");
+        }
+
         /** Whether a fault that a run recorded with this kind and shape is one of these. */
         boolean covers(String recordedKind, String shape) {
             String unaimed = word.split("@", 2)[0];
-            return List.of(recordedKind.split("\\+", -1)).contains(kind.name())
+            return TrapEffect.ofShape(shape).isEmpty()
+                    && List.of(recordedKind.split("\\+", -1)).contains(kind.name())
                     && (!unaimed.contains(":") || recordedKind.contains("+") || unaimed.endsWith(":" + shape));
         }
     }

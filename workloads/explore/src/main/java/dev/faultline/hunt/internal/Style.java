@@ -9,6 +9,8 @@ import java.util.Locale;
 enum Style {
     /** Many quick crashes under heavy load, often of all nodes: these find writes that were acknowledged too early. */
     CRASHES(3),
+    /** Faults at the file calls that were tried least, while restarts and maintenance actions provoke the rare calls. */
+    CRASH_POINTS(6),
     /** A few faults that last long enough for the other nodes to elect a new leader and go on. */
     FAILOVER(3),
     /** No faults and many clients: these find races between clients. */
@@ -19,7 +21,11 @@ enum Style {
     MIX(2),
     /** A random subset of the kinds of fault, several faults at a time. */
     OVERLAP(2),
-    /** A schedule from the guided search, which builds on earlier schedules that reached something new. */
+    /** Kills of a node that logs a rare line or has just become the leader. */
+    TRIGGERS(2),
+    /** Faults after a long time of heavy load, in which the system can take a snapshot and shorten its log. */
+    AGED(1),
+    /** A schedule from the guided search, which needs more rounds to learn from than a hunt in real time has. */
     GUIDED(2);
 
     private static final int NO_FAULTS_ON_ONE_NODE = 8;
@@ -39,7 +45,13 @@ enum Style {
     int weight(Scope scope) {
         boolean oneNode = scope.nodeCounts().equals(List.of(1));
         int kinds = faults(scope).size();
+        boolean realTime = scope.reach().realTime();
         return switch (this) {
+            case CRASH_POINTS -> scope.reach().traps().isEmpty() ? 0 : weight;
+            case TRIGGERS ->
+                realTime && scope.kill().isPresent() && !scope.system().logs().isEmpty() ? weight : 0;
+            case AGED -> realTime && kinds > 0 ? weight : 0;
+            case GUIDED -> !realTime && kinds > 0 ? weight : 0;
             case NO_FAULTS -> oneNode ? NO_FAULTS_ON_ONE_NODE : weight;
             case FAILOVER -> oneNode || kinds == 0 ? 0 : weight;
             case OVERLAP -> oneNode || kinds < 2 ? 0 : weight;
@@ -56,6 +68,12 @@ enum Style {
         ProcessEffect effect = fault.kind().processEffect();
         return switch (this) {
             case CRASHES -> !fault.maintenance() && (effect == ProcessEffect.KILLED || effect == ProcessEffect.MAY_END);
+            case CRASH_POINTS, TRIGGERS -> fault.maintenance() || effect == ProcessEffect.KILLED;
+            case AGED ->
+                fault.maintenance()
+                        || effect == ProcessEffect.KILLED
+                        || fault.kind().blocksLinks()
+                        || fault.lasts();
             case FAILOVER ->
                 fault.kind().blocksLinks() || effect == ProcessEffect.KILLED || effect == ProcessEffect.PAUSED;
             case NO_FAULTS -> false;

@@ -19,7 +19,7 @@ class CoverageTest {
     private static String verdict(RoundResult... rounds) {
         Coverage coverage = new Coverage(SCOPE);
         Stream.of(rounds).forEach(coverage::add);
-        return coverage.record(1, "hunt", 1, null, null).verdict();
+        return coverage.record(1, "hunt", 1, null, List.of()).verdict();
     }
 
     @Test
@@ -69,7 +69,7 @@ class CoverageTest {
         Coverage coverage = new Coverage(SCOPE);
         coverage.add(Hunts.troubled("failover", false, true, false));
         coverage.add(Hunts.troubled("failover", false, false, false));
-        assertThat(coverage.record(1, "hunt", 1, null, null).notCovered())
+        assertThat(coverage.record(1, "hunt", 1, null, List.of()).notCovered())
                 .anyMatch(line -> line.contains("in 1 of 2 failover rounds"));
     }
 
@@ -80,9 +80,10 @@ class CoverageTest {
 
     @Test
     void a_violation_that_did_not_recur_is_still_invalid() {
-        HuntRecord.Finding once = new HuntRecord.Finding(result("bank", "invalid", 5, 1), List.of(), 3, false, null);
-        HuntRecord record = new Coverage(SCOPE).record(1, "hunt", 1, null, once);
+        HuntRecord.Finding once =
+                new HuntRecord.Finding(result("bank", "invalid", 5, 1), List.of("bank"), List.of(), 3, false, null);
+        HuntRecord record = new Coverage(SCOPE).record(1, "hunt", 1, null, List.of(once));
         assertThat(record.verdict()).isEqualTo("invalid");
-        assertThat(HuntText.result(record)).anyMatch(line -> line.contains("did not recur in 3 attempts"));
+        assertThat(HuntText.result(record, false)).anyMatch(line -> line.contains("did not recur in 3 attempts"));
     }
 }

@@ -84,7 +84,8 @@ class GuaranteesTest {
 
     private static List<String> workloadsOfProgram(String... named) {
         List<Workload<?>> known = List.of(new Append(), new Ranges(), new AtomicCommit(), new Saga(), new Index());
-        return new Guarantees(List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3)
+        return new Guarantees(
+                        List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3, Map.of())
                 .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource()).checks().stream()
                         .map(Scope.Check::name)
                         .toList();

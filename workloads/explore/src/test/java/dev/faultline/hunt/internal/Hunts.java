@@ -17,7 +17,7 @@ final class Hunts {
     /** The simulated single-leader cluster, with three workloads to choose from. */
     static Scope scope(List<String> workloads, Map<String, String> options, List<String> faults) {
         List<Workload<?>> known = List.of(new Register(), new Append(), new Bank());
-        return new Guarantees(workloads, options, faults, List.of(), null)
+        return new Guarantees(workloads, options, faults, List.of(), null, Map.of())
                 .scope(new SingleLeader(), Words.byName(known, Workload::name), new SimulationSource());
     }
 
@@ -27,7 +27,22 @@ final class Hunts {
 
     static RoundResult result(String workload, String verdict, long ok, long kills) {
         return new RoundResult(
-                1, workload, "mix", 6, 20, verdict, "why", ok, Map.of("kill", kills), false, false, false, "run", null);
+                1,
+                workload,
+                "mix",
+                6,
+                20,
+                verdict,
+                "why",
+                ok,
+                Map.of("kill", kills),
+                false,
+                false,
+                false,
+                "run",
+                null,
+                List.of(),
+                Observed.NOTHING);
     }
 
     static RoundResult troubled(String style, boolean starved, boolean missedFailover, boolean suspicious) {
@@ -45,6 +60,8 @@ final class Hunts {
                 missedFailover,
                 suspicious,
                 "run",
-                null);
+                null,
+                List.of(),
+                Observed.NOTHING);
     }
 }

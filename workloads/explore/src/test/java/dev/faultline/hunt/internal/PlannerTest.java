@@ -34,7 +34,8 @@ class PlannerTest {
             }
 
             @Override
-            public dev.faultline.harness.run.Test of(String workload, TestSettings settings, Seed own) {
+            public dev.faultline.harness.run.Test of(
+                    String workload, TestSettings settings, Map<String, String> variables, Seed own) {
                 asked.add(Stream.concat(
                                 settings.arguments(Path::toString).stream(),
                                 Stream.of("--workload", workload, "--seed", "" + own.value()))

@@ -61,7 +61,13 @@ public final class Watch implements Workload<Watches> {
 
     @Override
     public Map<String, List<String>> variations(SystemUnderTest system) {
-        return Map.of(KEYS.name(), List.of("2", "8", "32"), COMPACTIONS.name(), COMPACTIONS.allowed());
+        return Map.of(
+                KEYS.name(),
+                List.of("2", "8", "32"),
+                COMPACTIONS.name(),
+                COMPACTIONS.allowed(),
+                PROGRESS.name(),
+                PROGRESS.allowed());
     }
 
     @Override

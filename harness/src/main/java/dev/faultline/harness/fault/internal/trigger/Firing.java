@@ -18,12 +18,13 @@ public final class Firing {
     private final List<String> leaders;
     private final List<Runnable> thaws = new ArrayList<>();
     private Optional<Long> frozenAt = Optional.empty();
+    private Optional<Scheduled> repetition = Optional.empty();
 
     /**
      * An event that a trigger waited for.
      *
      * @param description such as {@code n2 logged "NEWLEADER"}
-     * @param logger the node that logged the line, if the event is one
+     * @param logger the node that logged the line, made the call or became the leader
      */
     record Occurrence(long at, String description, @Nullable String logger) {}
 
@@ -54,6 +55,15 @@ public final class Firing {
         return frozenAt;
     }
 
+    /** For a trap, the entry that arms it again as it was armed in this run. A fixed time would miss the call. */
+    public Optional<Scheduled> repetition() {
+        return repetition;
+    }
+
+    void repeatBy(Scheduled armed) {
+        repetition = Optional.of(armed);
+    }
+
     void froze(List<Runnable> resumes, long at) {
         thaws.addAll(resumes);
         frozenAt = resumes.size() == entry.fault().targets().size() ? Optional.of(at) : Optional.empty();
@@ -81,7 +91,8 @@ public final class Firing {
         measurements.put("trigger", trigger);
         String latency = frozenAt.map(at -> "the process was frozen " + since(at) + " and killed " + since(inEffect))
                 .orElseGet(() -> "the fault was in effect " + since(inEffect));
-        String summary = proof.summary() + "; " + latency + " after " + cause.description();
+        String summary =
+                proof.summary() + (repetition.isPresent() ? "" : "; " + latency + " after " + cause.description());
         return new Evidence(proof.proved(), proof.fromNanos(), proof.toNanos(), proof.method(), summary, measurements);
     }
 

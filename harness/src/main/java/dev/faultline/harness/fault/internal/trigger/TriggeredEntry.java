@@ -2,7 +2,11 @@ package dev.faultline.harness.fault.internal.trigger;
 
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Trigger;
+import dev.faultline.harness.fault.internal.trap.Trap;
+import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.internal.Durations;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,12 @@ final class TriggeredEntry {
     int fired;
     long healAt;
 
+    /** For a trap, since when each node has it armed. */
+    final Map<String, Long> armedSince = new HashMap<>();
+
+    /** For a trap, when each node may have it again after a call that could not be taken. */
+    final Map<String, Long> pausedUntil = new HashMap<>();
+
     @Nullable
     Firing firing;
 
@@ -37,6 +47,12 @@ final class TriggeredEntry {
     TriggeredEntry(Scheduled entry, Trigger trigger) {
         this.entry = entry;
         this.trigger = trigger;
+    }
+
+    /** Whether its fault has no nodes of its own, and hits the node of the event. */
+    boolean hitsSubject() {
+        return entry.fault() instanceof Trap
+                || (entry.fault() instanceof Kill kill && kill.targets().isEmpty());
     }
 
     /** Its latest fault. */
@@ -63,7 +79,7 @@ final class TriggeredEntry {
                 ? skipped
                 : trigger.event().absence() + " between "
                         + Durations.withUnit(entry.at().toNanos(), 1) + " and " + Durations.withUnit(until, 1);
-        return Optional.of(
-                "the trigger of " + entry.name() + " (" + entry.fault().description() + ") never fired: " + reason);
+        return Optional.of("the trigger of " + entry.name() + " ("
+                + entry.fault().description().strip() + ") never fired: " + reason);
     }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.fault.internal.trigger;
 
 import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
@@ -8,16 +9,24 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.NodeRoles;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Trigger;
+import dev.faultline.harness.fault.Trigger.FileCall;
+import dev.faultline.harness.fault.internal.trap.Trap;
+import dev.faultline.harness.fault.internal.trap.TrapWatcher;
 import dev.faultline.harness.fault.internal.trigger.Firing.Occurrence;
 import dev.faultline.harness.fault.internal.trigger.TriggeredEntry.State;
 import dev.faultline.harness.fault.process.Kill;
+import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.operation.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -37,6 +46,9 @@ import org.slf4j.LoggerFactory;
 public final class Triggers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Triggers.class);
 
+    /** A trap that sprang at a bad time rests for so long, or a frequent call would keep the disk waiting. */
+    private static final long TRAP_REST_NANOS = Duration.ofMillis(400).toNanos();
+
     private final Field field;
     private final long origin;
     private final Supplier<List<Fault>> active;
@@ -44,20 +56,30 @@ public final class Triggers implements AutoCloseable {
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Map<Integer, List<String>> targets = new HashMap<>();
     private final EventSources sources;
+    private final TrapWatcher traps;
+    private final Predicate<Fault> allowed;
     private int lastNumber;
     private long plannedLastStart;
     private long lastStart;
     private @Nullable Fault healing;
 
-    /** @param active the faults that are injected and whose heal has not begun */
-    public Triggers(Field field, FaultPlan plan, long origin, Supplier<List<Fault>> active) {
+    /**
+     * @param active the faults that are injected and whose heal has not begun
+     * @param allowed whether the test's targets allow a fault now
+     */
+    public Triggers(Field field, FaultPlan plan, long origin, Supplier<List<Fault>> active, Predicate<Fault> allowed) {
+        this.allowed = allowed;
+        this.traps = new TrapWatcher(field.cluster(), new TrapOwner());
         this.field = field;
         this.origin = origin;
         this.active = active;
         this.lastNumber = plan.faults().size();
         plan.faults().forEach(any -> {
             if (any instanceof Scheduled entry) {
-                entry.trigger().ifPresent(trigger -> entries.add(new TriggeredEntry(entry, trigger)));
+                entry.trigger()
+                        .filter(trigger ->
+                                trigger.fileCall().filter(FileCall::firstStart).isEmpty())
+                        .ifPresent(trigger -> entries.add(new TriggeredEntry(entry, trigger)));
             }
         });
         this.sources = new EventSources(field, entries.size());
@@ -75,6 +97,70 @@ public final class Triggers implements AutoCloseable {
             lastStart = lastStartNanos;
         }
         sources.start(entries.stream().map(each -> each.entry).toList(), this::logged, this::elected);
+        if (entries.stream().anyMatch(each -> each.trigger.fileCall().isPresent())) {
+            traps.start();
+        }
+    }
+
+    /** A trap's call is already held, so its fault is due at once. */
+    private final class TrapOwner implements TrapWatcher.Owner {
+        @Override
+        public Map<Integer, FileCall> armed(String node) {
+            synchronized (Triggers.this) {
+                Map<Integer, FileCall> armed = new TreeMap<>();
+                for (TriggeredEntry each : entries) {
+                    if (waitsOn(each, node) && now() >= each.pausedUntil.getOrDefault(node, 0L)) {
+                        armed.put(each.entry.number(), each.trigger.fileCall().orElseThrow());
+                        each.armedSince.putIfAbsent(node, now());
+                    } else {
+                        each.armedSince.remove(node);
+                    }
+                }
+                return armed;
+            }
+        }
+
+        private boolean waitsOn(TriggeredEntry each, String node) {
+            return each.isArmed(now(), lastStart)
+                    && each.trigger
+                            .fileCall()
+                            .filter(call -> call.node()
+                                    .map(name -> roles(sources.leaders(), null).includes(name, node))
+                                    .orElse(true))
+                            .isPresent();
+        }
+
+        @Override
+        public boolean takes(int number, FileCall held) {
+            synchronized (Triggers.this) {
+                String node = held.node().orElseThrow();
+                TriggeredEntry each = entries.stream()
+                        .filter(one -> one.entry.number() == number)
+                        .findFirst()
+                        .orElse(null);
+                Long since = each == null ? null : each.armedSince.remove(node);
+                if (each == null || since == null || !waitsOn(each, node)) {
+                    return false;
+                }
+                Trap trap = (Trap) each.entry.fault();
+                Occurrence cause = new Occurrence(now(), node + " reached " + held.phrase(), node);
+                Optional<Firing> firing = choose(each, cause, now(), roles -> trap.at(held));
+                if (firing.isEmpty()) {
+                    each.pausedUntil.put(node, now() + TRAP_REST_NANOS);
+                    return false;
+                }
+                FileCall asked = each.trigger.fileCall().orElseThrow();
+                Trigger again = new Trigger(
+                        new FileCall(asked.call(), asked.file(), asked.occurrence(), held.node(), false),
+                        Duration.ZERO,
+                        1);
+                firing.get()
+                        .repeatBy(new Scheduled(
+                                number, trap, Durations.ceilToMillis(since), each.entry.hold(), Optional.of(again)));
+                each.state = State.DUE;
+                return true;
+            }
+        }
     }
 
     private synchronized void logged(String node, String line) {
@@ -95,7 +181,7 @@ public final class Triggers implements AutoCloseable {
     }
 
     private synchronized void elected(String node) {
-        happened(now(), Trigger.LeaderChange.class::isInstance, () -> node + " became the leader", null);
+        happened(now(), Trigger.LeaderChange.class::isInstance, () -> node + " became the leader", node);
     }
 
     /** Notes that the fault of a schedule's entry took effect at this time. */
@@ -116,7 +202,13 @@ public final class Triggers implements AutoCloseable {
     }
 
     private void fire(TriggeredEntry each, Occurrence cause, long due) {
-        Optional<Firing> firing = choose(each, cause, due);
+        Optional<Firing> firing = choose(
+                each,
+                cause,
+                due,
+                roles -> each.hitsSubject()
+                        ? new Kill(new TreeSet<>(List.of(Objects.requireNonNull(cause.logger()))))
+                        : each.entry.resolve(roles));
         if (firing.isPresent()) {
             Fault fault = firing.get().entry().fault();
             List<Runnable> thaws = new ArrayList<>();
@@ -138,12 +230,13 @@ public final class Triggers implements AutoCloseable {
     }
 
     /** Chooses the nodes. If that fails, or the fault conflicts with another, the entry waits for the next event. */
-    private synchronized Optional<Firing> choose(TriggeredEntry each, Occurrence cause, long due) {
+    private synchronized Optional<Firing> choose(
+            TriggeredEntry each, Occurrence cause, long due, Function<NodeRoles, Fault> resolve) {
         List<String> leaders = sources.leaders();
         String obstacle;
         try {
-            Fault fault = each.entry.resolve(roles(leaders, cause.logger()));
-            obstacle = conflict(fault).orElse(null);
+            Fault fault = resolve.apply(roles(leaders, cause.logger()));
+            obstacle = obstacle(fault).orElse(null);
             if (obstacle == null) {
                 int number = each.fired++ == 0 ? each.entry.number() : ++lastNumber;
                 Scheduled entry = new Scheduled(number, fault, Duration.ofNanos(due), each.entry.hold());
@@ -160,7 +253,10 @@ public final class Triggers implements AutoCloseable {
         return Optional.empty();
     }
 
-    private Optional<String> conflict(Fault fault) {
+    private Optional<String> obstacle(Fault fault) {
+        if (!allowed.test(fault)) {
+            return Optional.of("--targets allowed no fault there at that time");
+        }
         return Stream.concat(active.get().stream(), imminent().stream())
                 .flatMap(other -> Claim.conflict(other, fault)
                         .map(reason -> "it could not overlap " + other.description() + ": " + reason)
@@ -228,6 +324,36 @@ public final class Triggers implements AutoCloseable {
         });
     }
 
+    /**
+     * Whether a fault that was taken can still begin. If it hits the node of its event, that node may have been hit meanwhile, or the
+     * held call may have gone on. The entry then waits for its next event.
+     */
+    public boolean confirm(Firing firing) {
+        TriggeredEntry each;
+        synchronized (this) {
+            each = find(State.ACTIVE, firing.entry().number()).orElseThrow();
+        }
+        if (!each.hitsSubject()) {
+            return true;
+        }
+        Fault fault = firing.entry().fault();
+        Node node = field.cluster().node(fault.targets().first());
+        boolean possible =
+                obstacle(fault).isEmpty() && field.system().process(node).isPresent();
+        boolean claimed = fault instanceof Trap && traps.claim(node, firing.source());
+        if (possible && (claimed || !(fault instanceof Trap))) {
+            return true;
+        }
+        if (claimed) {
+            traps.release(node);
+        }
+        synchronized (this) {
+            each.fired--;
+            each.skipped = "its event came on " + node + ", but the fault could not begin in time";
+        }
+        return false;
+    }
+
     /** @param untilHeal empty if the fault was rejected, so that there is nothing to heal */
     public void injected(Firing firing, Optional<Duration> untilHeal) {
         synchronized (this) {
@@ -275,5 +401,6 @@ public final class Triggers implements AutoCloseable {
     @Override
     public void close() {
         sources.close();
+        traps.close();
     }
 }

@@ -25,6 +25,7 @@ import dev.faultline.harness.run.asked.AskedWorkload;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.fault.LoadExtension;
 import dev.faultline.harness.run.internal.closing.ClosingLoad;
+import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.LoadRecord;
 import java.time.Duration;
@@ -54,8 +55,9 @@ final class LoadEnd {
                 || test.workload() instanceof AskedWorkload<?>
                 || OldReplay.is(test.options());
         boolean random = test.plan().faults().stream().anyMatch(Planned.class::isInstance);
-        extension = !fixed && random && ExtendLoad.isOn(test.options().all())
-                ? faults.extension(test.shape().timeLimit(), this::announce)
+        boolean missingKinds = random && ExtendLoad.isOn(test.options().all());
+        extension = !fixed && (missingKinds || test.settings().get(Setting.FINAL_RESTART))
+                ? faults.extension(test.shape().timeLimit(), missingKinds, this::announce)
                 : null;
         // Clients that remove members change which requests can be served, so no earlier share applies.
         closing = fixed || test.workload().changesMembers()

@@ -21,6 +21,7 @@ import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.load.LoadDriver;
+import dev.faultline.harness.run.internal.resolve.TimingOptions;
 import dev.faultline.harness.run.internal.routing.RouteChecks;
 import dev.faultline.harness.run.internal.routing.Router;
 import dev.faultline.harness.run.internal.routing.Routing;
@@ -87,7 +88,15 @@ public final class LoadStage {
             asked.keep(run.folder.asked(), test.plan());
         }
         FaultProcess faults = new FaultProcess(
-                field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin());
+                field,
+                watch,
+                this::quorum,
+                test.plan(),
+                test.recoveryTime(),
+                run.folder,
+                scheduler.origin(),
+                TimingOptions.pace(test.settings(), test.system(), test.shape().nodes()));
+        run.earlyIncidents.forEach(faults::addIncident);
         LoadEnd end = new LoadEnd(test, faults, run.progress, driver != null);
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         Closing closing = () -> participants.forEach(Participant::closeLoad);

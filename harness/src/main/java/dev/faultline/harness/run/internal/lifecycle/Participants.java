@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.lifecycle;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
@@ -25,6 +26,9 @@ public final class Participants {
         test.settings().find(Setting.BACKUP_AT).ifPresent(at -> all.add(new BackupDrill(run, at)));
         if (test.capture()) {
             all.add(new PacketCapture(run.folder, run.clock, run.progress::note));
+        }
+        if (DiskFault.in(test.plan()) && !run.provider.offers(Capability.VIRTUAL_TIME)) {
+            all.add(new PointCensus(run));
         }
         all.add(new TierProxies(test));
         if (run.provider.offers(Capability.LOCAL_CONTAINERS)) {

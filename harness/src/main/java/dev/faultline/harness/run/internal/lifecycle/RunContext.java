@@ -10,6 +10,7 @@ import dev.faultline.harness.run.connection.Connections;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What the stages and the participants of one run share. */
@@ -24,6 +25,12 @@ public final class RunContext {
 
     /** The directory that gets the nodes' logs. A participant that restarts the system may change it. */
     RunFolder logs;
+
+    /** What the traps of the first start did, one sentence each. */
+    final List<String> firstStartFaults = new ArrayList<>();
+
+    /** What did not go as planned before the load, one sentence each. */
+    final List<String> earlyIncidents = new ArrayList<>();
 
     private volatile boolean stopped;
 

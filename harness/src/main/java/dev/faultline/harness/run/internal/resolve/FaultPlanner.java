@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.resolve;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Share;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.catalogue.Faults;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans the faults of a test. Its errors are one line that names the option and what is allowed. */
 public final class FaultPlanner {
@@ -54,6 +56,7 @@ public final class FaultPlanner {
     /** The faults of the schedule if there is one, and otherwise a mix that the seed draws. */
     public Chosen plan(Seed seed) {
         Duration timeLimit = Allowed.time("--time-limit", settings.get(Setting.TIME_LIMIT));
+        TimingOptions.requireRealTime(selection);
         if (!settings.has(Setting.SCHEDULE)) {
             return mixed(timeLimit, seed);
         }
@@ -78,7 +81,12 @@ public final class FaultPlanner {
         if (ExtendLoad.isOn(settings.get(Setting.OPTIONS))) {
             plan = variants.withEach(plan, shares, aims.plain(), seed);
         }
-        return Chosen.of(variants.addTo(plan), drawn);
+        FaultPlan all = TimingOptions.addTo(variants.addTo(plan), selection, seed);
+        Stream<String> added =
+                all.faults().stream().filter(Scheduled.class::isInstance).map(PlanEntry::kind);
+        return new Chosen(
+                all,
+                Stream.concat(Faults.names(drawn).stream(), added).distinct().toList());
     }
 
     /** Every shape of the named kinds once, or of all default kinds if none is named. */

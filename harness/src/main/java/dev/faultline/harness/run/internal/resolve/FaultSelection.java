@@ -6,6 +6,7 @@ import dev.faultline.harness.fault.Lacking;
 import dev.faultline.harness.fault.Share;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.internal.certificate.CertificateKind;
+import dev.faultline.harness.fault.network.Lossy;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -115,7 +116,10 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         if (!names.contains(name)) {
             throw Words.unknown("--faults", "fault", name, names);
         }
-        FaultKind kind = Faults.named(name, system);
+        FaultKind named = Faults.named(name, system);
+        FaultKind kind = named instanceof Lossy lossy && settings.get(Setting.RAPID)
+                ? settings.find(Setting.FAULT_HOLD).map(lossy::provableIn).orElse(named)
+                : named;
         requireCertificates("--faults", kind);
         if (!kind.possibleOn(system)) {
             throw Words.unknown(
@@ -139,6 +143,18 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         FaultKind chosen = parts.length == 1 ? kind : inShape(kind, parts[1]);
         requireAvailable("--faults", word, lacking.of(chosen));
         return held(lacking.without(chosen));
+    }
+
+    /** Checks that the test can inject this kind, which another option than {@code --faults} needs. */
+    void requireKind(String option, String name) {
+        try {
+            FaultKind unused = kind(name);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    option + ": needs the fault " + name
+                            + String.valueOf(e.getMessage()).replaceFirst("^--faults", ""),
+                    e);
+        }
     }
 
     private static FaultKind inShape(FaultKind kind, String shape) {

@@ -40,6 +40,7 @@ record ScheduledFaults(Path file, FaultSelection selection) {
                     fault.kind() + " " + fault.fault().shape(),
                     lacking.of(fault.kind(), fault.fault().shape()));
         }
+        TimingOptions.requireTriggers("--schedule", scheduled, selection);
         requireListed(scheduled);
         return FaultPlan.scheduled(scheduled);
     }

@@ -62,9 +62,14 @@ public final class Setting<T> {
     public static final Setting<Boolean> SAFETY_ONLY = row("--safety-only", "false", flag());
     public static final Setting<Boolean> STOP_ON_VIOLATION = row("--stop-on-violation", null, yesOrNo());
 
+    public static final Setting<List<String>> TRAP = row("--trap", null, repeated(text()));
+    public static final Setting<Duration> FIRST_FAULT = row("--first-fault", null, time());
+    public static final Setting<Boolean> FINAL_RESTART = row("--final-restart", "false", flag());
+    public static final Setting<Boolean> RAPID = row("--rapid", "false", flag());
+
     /** The settings that decide which random faults are drawn. A schedule excludes them. */
-    public static final List<Setting<?>> OF_RANDOM_FAULTS =
-            List.of(FAULTS, FAULT_LIMITS, TARGETS, FAULT_INTERVAL, FAULT_HOLD, OVERLAP);
+    public static final List<Setting<?>> OF_RANDOM_FAULTS = List.of(
+            FAULTS, FAULT_LIMITS, TARGETS, FAULT_INTERVAL, FAULT_HOLD, OVERLAP, TRAP, FIRST_FAULT, FINAL_RESTART);
 
     private final String name;
     private final @Nullable String defaultText;

@@ -10,6 +10,7 @@ import java.util.Locale;
 enum Cause {
     VIOLATION("Read the counterexample, and check that the system claims this guarantee. Then shrink the run."),
     FATAL_LOG("Read the node's log around this line."),
+    CANNOT_START("Read the node's log. If the node needs longer to start after a crash, raise --recovery-time."),
     CORRUPT_VALUE("Look in the node's log for damaged data. If you wrote the client, check how it decodes values."),
     REPLICAS_DIFFER("Read the logs of the replica that differs. If the system may answer from a replica that is behind,"
             + " pass --option final-reads=any."),

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.fault.internal.trap.CrashPoints;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.TestRecord;
 import java.util.List;
@@ -11,7 +12,7 @@ final class MissingFaults {
     static List<Result> check(StoredRun run) {
         List<String> missing = run.load().missingFaults();
         return missing.isEmpty() || run.faults().faults().isEmpty()
-                ? check(run.test(), run.faults())
+                ? CrashPoints.read(run.folder()).firstStart().isEmpty() ? check(run.test(), run.faults()) : List.of()
                 : List.of(new Result.Doubt(
                         Cause.FAULT_MISSING,
                         "these faults were requested, but could not be injected within twice the time limit: "

@@ -10,6 +10,7 @@ public final class Rules {
     private static final List<Rule> ALL = List.of(
             // The system kept its guarantees.
             DataRules::workloadIsValid,
+            FailedStartRule::check,
             DataRules::everyKindSucceeded,
             DataRules::noLogIsFatal,
 

@@ -109,6 +109,8 @@ final class TroubleshootingPage {
     private static String symptom(Cause cause) {
         return switch (cause) {
             case VIOLATION -> "The history breaks the workload's guarantee.";
+            case CANNOT_START ->
+                "A node [kept exiting](../faults/crash-points.md#a-node-that-cannot-start) after a kill or a power failure.";
             case FATAL_LOG -> "A node logged a fatal message, such as a panic.";
             case CORRUPT_VALUE -> "A read returned a value that no client wrote.";
             case REPLICAS_DIFFER -> "The final reads still differ after `--recovery-time`.";

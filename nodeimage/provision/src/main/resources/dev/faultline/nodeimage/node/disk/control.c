@@ -3,8 +3,9 @@
 
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <time.h>
 
-#define WORDS 8
+#define WORDS (3 + 4 * TRAPS_MAX)
 
 static bool number(const char *word, long long most, long long *value) {
     char *end;
@@ -88,6 +89,42 @@ static int damage(FILE *out, int count, char **words) {
     return words[0][0] == 'f' ? flip(out, words[1], seed) : truncate_both(out, words[1], seed);
 }
 
+static int set_traps(FILE *out, int count, char **words) {
+    struct wanted_trap wanted[TRAPS_MAX];
+    long long patience = 0, id = 0;
+    bool right = count >= 2 && (count - 2) % 4 == 0 && number(words[1], INT32_MAX, &patience);
+    int traps = (count - 2) / 4;
+    for (int i = 0; right && i < traps; i++) {
+        char **own = words + 2 + 4 * i;
+        right = number(own[0], INT32_MAX, &id) && id > 0 && number(own[3], INT32_MAX, &wanted[i].occurrence);
+        wanted[i].id = id;
+        wanted[i].call = own[1];
+        wanted[i].file = own[2];
+    }
+    if (!right)
+        return wrong(out, "traps PATIENCE_MS [ID CALL FILE OCCURRENCE]... (at most 16)");
+    traps_set(patience, traps, wanted);
+    return DONE;
+}
+
+static int claim(FILE *out, int count, char **words) {
+    long long id;
+    if (count != 2 || !number(words[1], INT32_MAX, &id))
+        return wrong(out, "claim ID");
+    trap_claim(out, id);
+    return DONE;
+}
+
+static int release(FILE *out, int count, char **words) {
+    const char *how = count == 2 ? words[1] : "";
+    bool killed = strcmp(how, "killed") == 0;
+    int error = killed || strcmp(how, "eio") == 0 ? EIO : strcmp(how, "full") == 0 ? ENOSPC : 0;
+    if (error == 0 && strcmp(how, "ok") != 0)
+        return wrong(out, "release ok|eio|full|killed");
+    fprintf(out, "%jd\n", (intmax_t)trap_release(error, killed ? EIO : 0));
+    return DONE;
+}
+
 /* With the lock held. */
 static int perform(FILE *out, int count, char **words) {
     const char *command = words[0];
@@ -103,20 +140,35 @@ static int perform(FILE *out, int count, char **words) {
         return stall(out, count, words);
     if (strcmp(command, "flip") == 0 || strcmp(command, "truncate") == 0)
         return damage(out, count, words);
+    if (strcmp(command, "traps") == 0)
+        return set_traps(out, count, words);
+    if (strcmp(command, "claim") == 0)
+        return claim(out, count, words);
+    if (strcmp(command, "release") == 0)
+        return release(out, count, words);
     if (count != 1)
-        return wrong(out, "stats|sync|lie|strict|journal|clear");
+        return wrong(out, "stats|sync|lie|strict|journal|clear|points|sprung|set-up");
     if (strcmp(command, "stats") == 0)
         return stats(out);
-    if (strcmp(command, "sync") == 0)
+    if (strcmp(command, "sync") == 0) {
+        setting_up = false;
         return sync_everything() == 0 ? DONE : IMPOSSIBLE;
-    if (strcmp(command, "lie") == 0)
+    }
+    if (strcmp(command, "points") == 0)
+        points_print(out);
+    else if (strcmp(command, "sprung") == 0)
+        trap_report(out);
+    else if (strcmp(command, "set-up") == 0)
+        setting_up = true;
+    else if (strcmp(command, "lie") == 0)
         faults.lie = true;
     else if (strcmp(command, "strict") == 0 || strcmp(command, "journal") == 0)
         strict = command[0] == 's';
-    else if (strcmp(command, "clear") == 0)
+    else if (strcmp(command, "clear") == 0) {
         faults = (struct faults){0};
-    else
-        return wrong(out, "mount|stats|sync|stall|lie|strict|journal|slow|eio|full|clear|lose|flip|truncate");
+        trap_release(0, 0);
+    } else
+        return wrong(out, "mount|stats|sync|stall|lie|strict|journal|slow|eio|full|clear|lose|flip|truncate|points|traps|watch|claim|release");
     return DONE;
 }
 
@@ -167,6 +219,8 @@ int control_listen(const char *path) {
     return -1;
 }
 
+static bool printed;
+
 int control_ask(const char *path, int count, char **words) {
     struct sockaddr_un address;
     int peer = socket_at(path, &address);
@@ -189,8 +243,23 @@ int control_ask(const char *path, int count, char **words) {
     FILE *to = code == DONE ? stdout : stderr;
     if (code != DONE)
         fprintf(to, "faultline-disk: ");
-    for (int c; (c = fgetc(answer)) != EOF;)
+    for (int c; (c = fgetc(answer)) != EOF; printed = true)
         fputc(c, to);
     fclose(answer);
+    return code;
+}
+
+/* watch WAIT_MS, and the arguments of traps. The waiting is done here, because the socket serves one command at a time. */
+int control_watch(const char *path, int count, char **words) {
+    enum { PACE_MS = 10 };
+    long long wait;
+    if (count < 2 || !number(words[1], 60000, &wait))
+        return wrong(stderr, "watch WAIT_MS PATIENCE_MS [ID CALL FILE OCCURRENCE]...");
+    words[1] = "traps";
+    int code = control_ask(path, count - 1, words + 1);
+    for (; code == DONE && !printed && wait > 0; wait -= PACE_MS) {
+        nanosleep(&(struct timespec){0, PACE_MS * 1000000}, NULL);
+        code = control_ask(path, 1, (char *[]){"sprung"});
+    }
     return code;
 }

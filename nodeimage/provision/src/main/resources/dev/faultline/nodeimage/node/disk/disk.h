@@ -27,6 +27,8 @@ enum { DONE = 0, USAGE = 2, TIMED_OUT = 3, UNREACHABLE = 4, IMPOSSIBLE = 5 };
 
 #define SECTOR 512
 #define WRITES_KEPT 64 /* of a file, for tearing one of them */
+#define PATH_SIZE 256 /* of the name of a crash point */
+#define TRAPS_MAX 16
 
 struct range {
     off_t from, to;
@@ -112,6 +114,21 @@ uint64_t draw(uint64_t *seed);
 /* loss.c */
 int lose(FILE *out, bool torn, uint64_t seed);
 
+/* points.c */
+struct wanted_trap {
+    long id;
+    const char *call, *file;
+    long long occurrence;
+};
+
+extern bool setting_up; /* the harness is filling the disk, so calls are no points */
+int point(const char *call, const char *path); /* before a call changes anything: 0, or the error that it must return */
+void points_print(FILE *out); /* and count anew */
+void traps_set(long long patience_ms, int count, const struct wanted_trap *wanted); /* those that stay keep their counts */
+void trap_report(FILE *out); /* once for each trap that springs */
+void trap_claim(FILE *out, long id); /* a call that nobody claims goes on after the patience */
+int64_t trap_release(int error, int error_of_others); /* how long the call was held; -1 if none was */
+
 /* damage.c */
 int flip(FILE *out, const char *path, uint64_t seed);
 int truncate_both(FILE *out, const char *path, uint64_t seed);
@@ -124,5 +141,6 @@ extern const struct fuse_operations operations;
 int control_listen(const char *path);
 void control_serve(int listener);
 int control_ask(const char *path, int count, char **words);
+int control_watch(const char *path, int count, char **words);
 
 #endif

@@ -246,6 +246,7 @@ static int tear(FILE *out, uint64_t seed) {
 
 int lose(FILE *out, bool torn, uint64_t seed) {
     faults.crash = true;
+    trap_release(EIO, EIO);
     if (!nothing_open()) {
         faults.crash = faults.stall = faults.stall_torn = false;
         fprintf(out, "%d handles are open: kill the process first\n", opens);

@@ -85,5 +85,5 @@ int main(int count, char **words) {
         }
         return mount_at(words[2], words[3]);
     }
-    return control_ask(SOCKET, count - 1, words + 1);
+    return (strcmp(words[1], "watch") == 0 ? control_watch : control_ask)(SOCKET, count - 1, words + 1);
 }

@@ -9,11 +9,40 @@
 
 struct handle {
     int fd;
-    struct inode *inode;
+    struct inode *inode; /* NULL for a directory */
+    char path[PATH_SIZE]; /* for crash points: calls on a handle come without a path */
+    struct handle *next;
 };
+
+static struct handle *handles;
+
+/* Returns from the call if a trap makes it fail. */
+#define POINT(call, path) \
+    for (int refused = point(call, path); refused != 0;) \
+    return refused
 
 static struct handle *handle(struct fuse_file_info *fi) {
     return (struct handle *)(uintptr_t)fi->fh;
+}
+
+/* With the lock held. */
+static void handle_opened(struct handle *handle, const char *path, struct fuse_file_info *fi) {
+    snprintf(handle->path, PATH_SIZE, "%s", path);
+    handle->next = handles;
+    handles = handle;
+    fi->fh = (uintptr_t)handle;
+}
+
+/* With the lock held. */
+static void handles_renamed(const char *from, const char *to) {
+    size_t length = strlen(from);
+    char path[PATH_SIZE];
+    for (struct handle *each = handles; each != NULL; each = each->next) {
+        if (strncmp(each->path, from, length) == 0 && (each->path[length] == 0 || each->path[length] == '/')) {
+            snprintf(path, sizeof path, "%s%s", to, each->path + length);
+            strcpy(each->path, path);
+        }
+    }
 }
 
 static int answer(int result) {
@@ -96,6 +125,7 @@ static int op_mknod(const char *path, mode_t mode, dev_t device) {
 }
 
 static int op_mkdir(const char *path, mode_t mode) {
+    POINT("create", path);
     return no_room_locked() ? -ENOSPC
                             : given_to_writer(path, mkdirat(volatile_dir, below(path), mode), mode | S_IFDIR);
 }
@@ -105,6 +135,7 @@ static int op_symlink(const char *target, const char *path) {
 }
 
 static int op_link(const char *from, const char *to) {
+    POINT("create", to);
     int failed = answer(linkat(volatile_dir, below(from), volatile_dir, below(to), 0));
     if (!failed)
         names_changed = true;
@@ -120,6 +151,7 @@ static struct inode *losing_its_name(const char *path) {
 }
 
 static int removed(const char *path, int flags) {
+    POINT("delete", path);
     pthread_mutex_lock(&lock);
     struct inode *inode = losing_its_name(path);
     int failed = answer(unlinkat(volatile_dir, below(path), flags));
@@ -149,14 +181,17 @@ static void written_first(struct inode *moved, const char *path) {
 }
 
 static int op_rename(const char *from, const char *to, unsigned flags) {
+    POINT("rename", to);
     pthread_mutex_lock(&lock);
     struct inode *moved = inode_at(from);
     struct inode *replaced = flags == 0 ? losing_its_name(to) : NULL;
     if (!strict && !faults.lie && replaced != NULL && moved != NULL && S_ISREG(moved->mode))
         written_first(moved, from);
     int failed = answer(renameat2(volatile_dir, below(from), volatile_dir, below(to), flags));
-    if (!failed)
+    if (!failed) {
         names_changed = true;
+        handles_renamed(from, to);
+    }
     if (!failed && replaced != NULL && replaced != moved)
         inode_gone(replaced);
     pthread_mutex_unlock(&lock);
@@ -205,6 +240,7 @@ static int cut(struct inode *inode, int fd, off_t size) {
 }
 
 static int op_truncate(const char *path, off_t size, struct fuse_file_info *fi) {
+    POINT("resize", fi != NULL ? handle(fi)->path : path);
     pthread_mutex_lock(&lock);
     int fd = fi != NULL ? handle(fi)->fd : openat(volatile_dir, below(path), O_WRONLY | O_CLOEXEC);
     struct inode *inode = fi != NULL ? handle(fi)->inode : inode_at(path);
@@ -241,17 +277,20 @@ static int opened(const char *path, struct fuse_file_info *fi, int more, mode_t 
         free(handle);
     } else {
         handle->inode->opens++;
-        fi->fh = (uintptr_t)handle;
+        handle_opened(handle, path, fi);
     }
     pthread_mutex_unlock(&lock);
     return failed;
 }
 
 static int op_open(const char *path, struct fuse_file_info *fi) {
+    if (fi->flags & O_TRUNC)
+        POINT("resize", path);
     return opened(path, fi, 0, 0);
 }
 
 static int op_create(const char *path, mode_t mode, struct fuse_file_info *fi) {
+    POINT("create", path);
     return no_room_locked() ? -ENOSPC : opened(path, fi, O_CREAT, mode);
 }
 
@@ -259,7 +298,12 @@ static int op_release(const char *path, struct fuse_file_info *fi) {
     (void)path;
     pthread_mutex_lock(&lock);
     close(handle(fi)->fd);
-    inode_release(handle(fi)->inode);
+    if (handle(fi)->inode != NULL)
+        inode_release(handle(fi)->inode);
+    struct handle **link = &handles;
+    while (*link != handle(fi))
+        link = &(*link)->next;
+    *link = handle(fi)->next;
     pthread_mutex_unlock(&lock);
     free(handle(fi));
     return 0;
@@ -328,7 +372,11 @@ static int op_write(const char *path, const char *bytes, size_t size, off_t at, 
     (void)path;
     pthread_mutex_lock(&lock);
     long wait = faults.write_ms;
+    bool first = handle(fi)->inode->durable_size == 0 && handle(fi)->inode->dirty == NULL;
     pthread_mutex_unlock(&lock);
+    /* The kernel writes back a mapped file even after a kill, so no trap may refuse that. */
+    if (!fi->writepage)
+        POINT(first ? "first-write" : "write", handle(fi)->path);
     hold_up(wait);
     pthread_mutex_lock(&lock);
     int result = write_now(bytes, size, at, fi);
@@ -348,6 +396,7 @@ static int op_write(const char *path, const char *bytes, size_t size, off_t at, 
 static int op_fsync(const char *path, int data_only, struct fuse_file_info *fi) {
     (void)path;
     (void)data_only;
+    POINT("sync", handle(fi)->path);
     int failed = sync_begins();
     if (failed == 0) {
         counters.syncs++;
@@ -362,11 +411,12 @@ static int op_fsync(const char *path, int data_only, struct fuse_file_info *fi) 
 static int op_fsyncdir(const char *path, int data_only, struct fuse_file_info *fi) {
     (void)path;
     (void)data_only;
+    POINT("sync", handle(fi)->path);
     int failed = sync_begins();
     if (failed == 0) {
         struct stat st;
         counters.dir_syncs++;
-        failed = fstat(fi->fh, &st) != 0 ? -errno : sync_directory(inode_of(&st), fi->fh);
+        failed = fstat(handle(fi)->fd, &st) != 0 ? -errno : sync_directory(inode_of(&st), handle(fi)->fd);
     }
     if (failed == 0)
         failed = sync_names();
@@ -376,6 +426,7 @@ static int op_fsyncdir(const char *path, int data_only, struct fuse_file_info *f
 
 static int op_fallocate(const char *path, int mode, off_t at, off_t length, struct fuse_file_info *fi) {
     (void)path;
+    POINT("resize", handle(fi)->path);
     struct stat st;
     pthread_mutex_lock(&lock);
     int failed = fstat(handle(fi)->fd, &st) != 0 ? -errno : 0;
@@ -405,14 +456,15 @@ static int op_statfs(const char *path, struct statvfs *st) {
 }
 
 static int op_opendir(const char *path, struct fuse_file_info *fi) {
-    int fd = openat(volatile_dir, below(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    fi->fh = fd;
-    return fd < 0 ? -errno : 0;
-}
-
-static int op_releasedir(const char *path, struct fuse_file_info *fi) {
-    (void)path;
-    close(fi->fh);
+    struct handle *handle = calloc(1, sizeof *handle);
+    if (handle == NULL || (handle->fd = openat(volatile_dir, below(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) < 0) {
+        int failed = -errno;
+        free(handle);
+        return failed;
+    }
+    pthread_mutex_lock(&lock);
+    handle_opened(handle, path, fi);
+    pthread_mutex_unlock(&lock);
     return 0;
 }
 
@@ -421,7 +473,7 @@ static int op_readdir(const char *path, void *list, fuse_fill_dir_t fill, off_t 
     (void)path;
     (void)at;
     (void)flags;
-    int fd = openat(fi->fh, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int fd = openat(handle(fi)->fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     DIR *dir = fd < 0 ? NULL : fdopendir(fd);
     if (dir == NULL)
         return -errno;
@@ -467,6 +519,6 @@ const struct fuse_operations operations = {
     .fallocate = op_fallocate,
     .statfs = op_statfs,
     .opendir = op_opendir,
-    .releasedir = op_releasedir,
+    .releasedir = op_release,
     .readdir = op_readdir,
 };

@@ -18,8 +18,11 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.SecretOptions;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
+import dev.faultline.hunt.internal.Findings;
 import dev.faultline.hunt.internal.Guarantees;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.Scope;
@@ -31,9 +34,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -105,8 +111,9 @@ public final class HuntCommand implements Callable<Integer> {
             defaultValue = "",
             paramLabel = "KIND,...",
             description = "The faults that the system claims to tolerate, or none. The word default stands for kills,"
-                    + " pauses, network faults, deletions of pods and the system's maintenance actions, such as compaction. To add other"
-                    + " faults, list them after it, as in default,clock,disk:lose.")
+                    + " pauses, network faults, deletions of pods, the system's maintenance actions, and kills at crash points. To add other"
+                    + " faults, list them after it, as in default,clock,disk:lose. Disk faults are injected at crash points too. You must"
+                    + " name trap:first-start and trap:lose-strict to get those.")
     String faults = "";
 
     @Option(
@@ -143,6 +150,19 @@ public final class HuntCommand implements Callable<Integer> {
             description = "How long the cluster may take to recover after a round's last fault. Default:"
                     + " ${DEFAULT-VALUE}.")
     String recoveryTime = "60s";
+
+    @Option(
+            names = "--keep-going",
+            description =
+                    "Uses the whole budget even after a violation, and lists each symptom once with its shortest command.")
+    boolean keepGoing;
+
+    @Option(
+            names = "--known",
+            paramLabel = "SYMPTOM",
+            description = "A symptom, or a part of one, as an earlier hunt has printed it. A round that shows"
+                    + " only known symptoms neither stops nor fails the hunt. Repeat the option for several symptoms.")
+    List<String> known = new ArrayList<>();
 
     @Option(names = "--rounds", paramLabel = "N", description = "Stops after N rounds. Default: no limit.")
     int rounds = Integer.MAX_VALUE;
@@ -224,11 +244,13 @@ public final class HuntCommand implements Callable<Integer> {
         Hunt.Limits limits = limits(simulated);
         Duration shrinking =
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
-        Scope scope = scope(resolved, source);
+        StatedGuarantees stated = stated(source);
+        Scope scope = scope(resolved, source, stated);
+        Findings findings = new Findings(known(stated));
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
         HuntTests tests = new HuntTests(() -> commonOptions(source), source, results.writable());
         Test sample = scope.sample(tests, chosen); // rejects what all rounds would reject
-        return new HuntSession(scope, tests, classPath, chosen, command(resolved, chosen), limits)
+        return new HuntSession(scope, tests, classPath, chosen, command(resolved, chosen), limits, findings)
                 .execute(sample, shrinking, cases);
     }
 
@@ -240,16 +262,44 @@ public final class HuntCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--clusters: must be 1 or 2, not " + clusters);
         }
         int parallel = simulated ? Runtime.getRuntime().availableProcessors() : clusters;
-        return new Hunt.Limits(Amounts.positive("--budget", budget), rounds, parallel, !simulated);
+        return new Hunt.Limits(Amounts.positive("--budget", budget), rounds, parallel, !simulated, keepGoing);
     }
 
-    /** The command line takes precedence over the Compose file. */
-    private Scope scope(SystemUnderTest resolved, ProviderSource source) {
-        StatedGuarantees stated = source instanceof KubernetesSource pods
+    private StatedGuarantees stated(ProviderSource source) {
+        return source instanceof KubernetesSource pods
                 ? pods.guarantees()
                 : DescribedSystems.isFile(system)
                         ? ComposeSystem.guarantees(Path.of(system), system, System.getenv())
                         : StatedGuarantees.NONE;
+    }
+
+    private List<String> known(StatedGuarantees stated) {
+        List<String> all =
+                Stream.concat(stated.known().stream(), known.stream()).toList();
+        if (all.stream().anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException(
+                    "--known: must be a symptom as a hunt prints it, such as 'set: lost', and not empty");
+        }
+        return all;
+    }
+
+    /** The command line takes precedence over the Compose file, and so does a variable of the shell. */
+    private Scope scope(SystemUnderTest resolved, ProviderSource source, StatedGuarantees stated) {
+        Map<String, List<String>> variables = new TreeMap<>(stated.variables());
+        RecordedVariables used = resolved.origin().map(Origin::variables).orElse(RecordedVariables.NONE);
+        Set<String> names = new TreeSet<>(used.values().keySet());
+        names.addAll(used.unset());
+        names.addAll(used.secret());
+        for (String name : variables.keySet()) {
+            if (!names.contains(name)) {
+                throw Words.unknown(
+                        system + ": x-faultline." + StatedGuarantees.KEY + ".variables",
+                        "variable of the Compose file",
+                        name,
+                        names);
+            }
+        }
+        variables.keySet().removeAll(System.getenv().keySet());
         Map<String, String> all = new TreeMap<>(stated.options());
         all.putAll(consistency.addedTo(options));
         Guarantees guarantees = new Guarantees(
@@ -260,7 +310,8 @@ public final class HuntCommand implements Callable<Integer> {
                 all,
                 listOr(faults, stated.faults()),
                 listOr(targets, stated.targets()),
-                nodes);
+                nodes,
+                variables);
         try {
             return guarantees.scope(resolved, classPath.workloads(), source);
         } catch (IllegalArgumentException e) {
@@ -306,8 +357,11 @@ public final class HuntCommand implements Callable<Integer> {
         for (OptionSpec option :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
             if (!special.contains(option.longestName())) {
-                words.addAll(List.of(
-                        option.longestName(), option.originalStringValues().get(0)));
+                if (option.arity().max() == 0) {
+                    words.add(option.longestName());
+                } else {
+                    option.originalStringValues().forEach(value -> words.addAll(List.of(option.longestName(), value)));
+                }
             }
         }
         SecretOptions secrets = new SecretOptions(resolved);

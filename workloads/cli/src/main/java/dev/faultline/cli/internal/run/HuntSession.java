@@ -19,6 +19,8 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.Coverage;
+import dev.faultline.hunt.internal.Findings;
+import dev.faultline.hunt.internal.Findings.Violation;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.HuntPage;
 import dev.faultline.hunt.internal.HuntRecord;
@@ -27,13 +29,17 @@ import dev.faultline.hunt.internal.HuntRecord.Shrunk;
 import dev.faultline.hunt.internal.HuntText;
 import dev.faultline.hunt.internal.RoundResult;
 import dev.faultline.hunt.internal.Scope;
-import dev.faultline.shrink.Harm;
+import dev.faultline.hunt.internal.Symptoms;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One hunt from its first line to its exit code: the rounds, then repeating and shrinking a violation. */
@@ -52,6 +58,7 @@ final class HuntSession {
     private final Hunt.Limits limits;
     private final Clock clock = Clock.system();
     private final Hunt hunt;
+    private final Findings findings;
     private final HuntPage page;
     private int ended;
     private long began;
@@ -60,7 +67,14 @@ final class HuntSession {
 
     /** @param command repeats the hunt */
     HuntSession(
-            Scope scope, HuntTests tests, ClassPathOption classPath, Seed seed, String command, Hunt.Limits limits) {
+            Scope scope,
+            HuntTests tests,
+            ClassPathOption classPath,
+            Seed seed,
+            String command,
+            Hunt.Limits limits,
+            Findings findings) {
+        this.findings = findings;
         this.scope = scope;
         this.tests = tests;
         this.classPath = classPath;
@@ -70,7 +84,7 @@ final class HuntSession {
         this.seed = seed;
         this.command = command;
         this.limits = limits;
-        this.hunt = new Hunt(scope, tests, seed, limits, clock, this::roundEnded);
+        this.hunt = new Hunt(scope, tests, seed, limits, findings, clock, this::roundEnded);
         this.page = HuntPage.create(results, clock.wall());
     }
 
@@ -82,10 +96,15 @@ final class HuntSession {
         return Interrupted.byCtrlC(console, hunt::stop, () -> {
             began = clock.nanos();
             writtenAt = began;
-            Optional<Hunt.Violation> violation = hunt.run(provider, results);
+            hunt.run(provider, results);
             seconds = elapsed();
-            Finding finding = violation.isEmpty() ? null : investigate(violation.get(), provider, shrinkTime);
-            HuntRecord record = record(finding);
+            Map<Violation, List<String>> examples = findings.examples();
+            List<Finding> found = new ArrayList<>();
+            for (Map.Entry<Violation, List<String>> example : examples.entrySet()) {
+                found.add(investigate(
+                        example.getKey(), example.getValue(), provider, shrinkTime.dividedBy(examples.size())));
+            }
+            HuntRecord record = record(found);
             cases.accept(testCase(record));
             return finish(record);
         });
@@ -95,9 +114,9 @@ final class HuntSession {
         return seconds != null ? seconds : (clock.nanos() - began) / 1e9;
     }
 
-    private HuntRecord record(@Nullable Finding finding) {
+    private HuntRecord record(List<Finding> found) {
         Double share = limits.realTime() ? hunt.loadSeconds() / elapsed() : null;
-        return coverage.record(seed.value(), command, elapsed(), share, finding);
+        return coverage.record(seed.value(), command, elapsed(), share, found);
     }
 
     private void roundEnded(RoundResult round) {
@@ -111,29 +130,29 @@ final class HuntSession {
         }
         if (round.violated() || clock.nanos() - writtenAt > NANOS_BETWEEN_WRITES) {
             writtenAt = clock.nanos();
-            page.write(record(round.violated() ? coverage.finding(round) : null));
+            page.write(record(findings.examples().entrySet().stream()
+                    .map(example -> coverage.finding(example.getKey().round(), example.getValue()))
+                    .toList()));
         }
     }
 
     /** Whatever goes wrong here, the violation that was found is still reported. */
-    private Finding investigate(Hunt.Violation violation, Provider provider, Duration shrinkTime)
+    private Finding investigate(Violation violation, List<String> symptoms, Provider provider, Duration shrinkTime)
             throws InterruptedException {
-        RunFolder run = folder(violation.round());
         int retries = 0;
         boolean recurred = false;
         Shrunk shrunk = null;
+        Predicate<VerdictRecord> same = verdict -> !Collections.disjoint(Symptoms.of(verdict), symptoms);
         try {
-            Harm harm = Harm.of(Json.read(run.verdict(), VerdictRecord.class));
             while (!recurred && retries < RETRIES_MAX && !Interrupted.isEnding()) {
                 retries++;
                 console.line("");
                 console.line("running round " + violation.round().number() + " again, attempt " + retries);
-                recurred = again(violation.test(), provider).findings().stream()
-                        .anyMatch(found -> found.verdict().equals("invalid")
-                                && found.checker().equals(harm.checker()));
+                recurred = same.test(again(violation.test(), provider));
             }
             if (recurred && !shrinkTime.isZero() && !Interrupted.isEnding()) {
-                shrunk = shrink(violation.test(), run, shrinkTime)
+                shrunk = shrink(violation, same, shrinkTime)
+                        .filter(small -> same.test(Json.read(small.verdict(), VerdictRecord.class)))
                         .map(this::shrunk)
                         .orElse(null);
             }
@@ -142,7 +161,12 @@ final class HuntSession {
             console.line("cannot repeat or shrink the round: " + e.getMessage());
         }
         return new Finding(
-                violation.round(), coverage.finding(violation.round()).optionalFaults(), retries, recurred, shrunk);
+                violation.round(),
+                symptoms,
+                coverage.finding(violation.round(), symptoms).optionalFaults(),
+                retries,
+                recurred,
+                shrunk);
     }
 
     private static RunFolder folder(RoundResult round) {
@@ -155,16 +179,19 @@ final class HuntSession {
                 .execute();
     }
 
-    private Optional<RunFolder> shrink(Test test, RunFolder run, Duration time) throws InterruptedException {
+    private Optional<RunFolder> shrink(Violation violation, Predicate<VerdictRecord> same, Duration time)
+            throws InterruptedException {
+        RunFolder run = folder(violation.round());
         if (!limits.realTime()) {
             ShrunkFailure failure = new ShrunkFailure(results, console, time);
             failure.of(run, classPath);
             return failure.smallest();
         }
-        if (test.faults().isEmpty()) {
+        if (violation.test().faults().isEmpty()) {
             return Optional.empty(); // In containers, shrinking removes only faults.
         }
-        ShrunkSchedule schedule = new ShrunkSchedule(run, classPath, results, console, time);
+        ShrunkSchedule schedule =
+                new ShrunkSchedule(run, classPath, results, console, time).ofRound(same, violation.variables());
         schedule.shrink();
         return schedule.smallest();
     }
@@ -176,19 +203,13 @@ final class HuntSession {
 
     private TestCase testCase(HuntRecord record) {
         Finding finding = record.finding();
-        String again = finding == null
-                ? command
-                : ResultsOption.addedTo(
-                        finding.shrunk() == null
-                                ? finding.round().command()
-                                : finding.shrunk().command(),
-                        results);
+        String again = finding == null ? command : ResultsOption.addedTo(finding.shortestCommand(), results);
         String headline = TestCase.headline(record.verdict(), record.sentence());
         return new TestCase(
                 "hunt on " + record.system() + ", seed " + record.seed(),
                 TestCase.Status.of(record.verdict(), "valid"),
                 headline,
-                HuntText.result(record).stream()
+                HuntText.result(record, limits.keepGoing()).stream()
                         .filter(line -> line.startsWith(" "))
                         .map(String::strip)
                         .toList(),
@@ -196,6 +217,21 @@ final class HuntSession {
                 (finding == null ? page.page() : folder(finding.round()).report()).toString(),
                 again,
                 record.seconds());
+    }
+
+    private void print(Finding finding, HuntRecord record) {
+        if (record.findings().size() > 1) {
+            console.line("");
+            console.line(
+                    "round " + finding.round().number() + ": " + finding.round().reason());
+            HuntText.notes(finding).forEach(note -> console.line("  " + note));
+        }
+        console.line("shows:  " + HuntText.symptoms(finding, record));
+        console.line("report: " + folder(finding.round()).report());
+        console.line("again:  " + ResultsOption.addedTo(finding.round().command(), results));
+        if (finding.shrunk() != null) {
+            console.line("shrunk: " + ResultsOption.addedTo(finding.shortestCommand(), results));
+        }
     }
 
     private int finish(HuntRecord record) {
@@ -213,15 +249,9 @@ final class HuntSession {
             console.line("stopped after " + ended + " of " + limits.rounds() + " rounds, because the --budget of "
                     + Amounts.text(limits.budget()) + " was used up");
         }
-        HuntText.result(record).forEach(console::line);
-        if (finding != null) {
-            console.line("report: " + folder(finding.round()).report());
-            console.line("again:  " + ResultsOption.addedTo(finding.round().command(), results));
-            Shrunk shrunk = finding.shrunk();
-            if (shrunk != null) {
-                console.line("shrunk: " + ResultsOption.addedTo(shrunk.command(), results));
-            }
-        } else {
+        HuntText.result(record, limits.keepGoing()).forEach(console::line);
+        record.findings().forEach(each -> print(each, record));
+        if (finding == null) {
             console.line("again:  " + command);
         }
         console.line("page:   " + page.page());

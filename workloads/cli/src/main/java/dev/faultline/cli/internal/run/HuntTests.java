@@ -8,6 +8,7 @@ import dev.faultline.hunt.internal.RoundTests;
 import dev.faultline.search.Draft;
 import dev.faultline.sweep.SweepExecutor;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -22,8 +23,10 @@ record HuntTests(Supplier<TestOptions> options, ProviderSource source, Path resu
     }
 
     @Override
-    public Test of(String workload, TestSettings settings, Seed seed) {
-        return options(workload, settings).resolve(seed, source::lacking);
+    public Test of(String workload, TestSettings settings, Map<String, String> variables, Seed seed) {
+        TestOptions round = options(workload, settings);
+        round.variables = variables;
+        return round.resolve(seed, source::lacking);
     }
 
     @Override

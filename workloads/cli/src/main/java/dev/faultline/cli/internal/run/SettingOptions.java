@@ -135,7 +135,23 @@ final class SettingOptions {
                                 "N",
                                 "Lets up to N random faults be active at once. To make particular kinds overlap, join them"
                                         + " with + in --faults, as in pause+slow. Default: ${DEFAULT-VALUE}.")
-                        .type(int.class));
+                        .type(int.class),
+                repeated(
+                        Setting.TRAP,
+                        "'EFFECT EVENT'",
+                        "A fault that waits for a file call, such as 'kill first-write log.#'. The form is EFFECT[@NODE] CALL FILE [N] [first-start]."
+                                + " The effects are kill, lose, torn, lose-strict, eio, full and delay. The calls are create, first-write, write,"
+                                + " sync, resize, rename and delete.",
+                        "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps."),
+                value(Setting.FIRST_FAULT, "TIME", "Lets the cluster work for this long before the first fault."),
+                flag(
+                        Setting.FINAL_RESTART,
+                        "Kills and restarts every node before the final reads, so that they show what is on the disks."
+                                + " The nodes restart together if --targets allows that."),
+                flag(
+                        Setting.RAPID,
+                        "Lets a fault come before the cluster has recovered from the last one. A node counts as hit until then,"
+                                + " and no more nodes are hit than --targets allows. Use it with --safety-only."));
     }
 
     private static List<OptionSpec.Builder> verdict() {

@@ -21,6 +21,8 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
+import dev.faultline.replay.Histories;
+import dev.faultline.replay.Violation;
 import dev.faultline.shrink.FewerFaults;
 import dev.faultline.shrink.FewerFaults.Left;
 import dev.faultline.shrink.Harm;
@@ -30,11 +32,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A failure in containers with fewer and shorter faults, and how often it shows. Each try is a run among the results. */
@@ -45,7 +49,9 @@ final class ShrunkSchedule {
     private final RunFolder run;
     private final TestRecord recorded;
     private final List<String> words;
-    private final Harm harm;
+    private final Optional<Duration> violatedAt;
+    private Predicate<VerdictRecord> sameFailure;
+    private Map<String, String> variables = Map.of();
     private final Path results;
     private final Console console;
     private final Clock clock = Clock.system();
@@ -63,10 +69,29 @@ final class ShrunkSchedule {
         this.run = run;
         this.recorded = LoadRecord.read(run).extend(Json.read(run.test(), TestRecord.class));
         this.words = classPath.in(RecordedTest.words(recorded.variables().inner(recorded.command())));
-        this.harm = Harm.of(Json.read(run.verdict(), VerdictRecord.class));
+        VerdictRecord verdict = Json.read(run.verdict(), VerdictRecord.class);
+        this.sameFailure = Harm.of(verdict)::isAllOf;
+        this.violatedAt = Violation.first(verdict, Histories.read(run.shown().history()))
+                .flatMap(found -> found.involved().stream()
+                        .map(one -> Math.max(one.invokedAt(), one.completedAt()))
+                        .max(Long::compare))
+                .filter(any -> verdict.findings().get(0).verdict().equals("invalid"))
+                .map(Duration::ofNanos);
         this.results = results;
         this.console = console;
         this.end = clock.nanos() + budget.toNanos();
+    }
+
+    /**
+     * Shrinks a round of a hunt.
+     *
+     * @param failure what a smaller run must show
+     * @param given the variables of the Compose file that the hunt has set
+     */
+    ShrunkSchedule ofRound(Predicate<VerdictRecord> failure, Map<String, String> given) {
+        sameFailure = failure;
+        variables = given;
+        return this;
     }
 
     /** Whether fewer faults or shorter ones were found to be enough, or all are needed. */
@@ -78,7 +103,11 @@ final class ShrunkSchedule {
         Provider provider = source.ready(whole.system().image(whole.options()), console);
         List<Scheduled> all = FewerFaults.of(run, whole.system());
         FewerFaults fewer = new FewerFaults(faults -> fails(faults, source, provider), this::over);
-        return Interrupted.byCtrlC(console, () -> stopped = true, () -> tell(fewer.left(all)));
+        List<Scheduled> early = all.stream()
+                .filter(fault ->
+                        violatedAt.map(at -> fault.at().compareTo(at) <= 0).orElse(true))
+                .toList();
+        return Interrupted.byCtrlC(console, () -> stopped = true, () -> tell(fewer.left(all, early)));
     }
 
     /** With other variables, another test would be shrunk. A run that recorded none cannot be checked. */
@@ -100,6 +129,7 @@ final class ShrunkSchedule {
     /** The load of a schedule is never extended, so its time limit must cover the load that was recorded. */
     private TestOptions by(Path schedule) {
         TestOptions options = RecordedTest.by(schedule, words);
+        options.variables = variables;
         if (LoadRecord.read(run).extendedTo() != null) {
             options.set(Setting.TIME_LIMIT, Duration.ofSeconds((long) Math.ceil(recorded.timeLimitSeconds())));
         }
@@ -122,7 +152,7 @@ final class ShrunkSchedule {
         console.line("");
         console.line("attempt " + tries + ": " + Remains.of(faults));
         SingleRun single = new SingleRun(test, provider, results, false, ExitCode.VALID, console).amongOthers();
-        boolean fails = harm.isAllOf(single.execute());
+        boolean fails = sameFailure.test(single.execute());
         if (fails) {
             single.folder().ifPresent(folder -> failing.put(faults, folder));
         }
@@ -141,12 +171,16 @@ final class ShrunkSchedule {
         }
     }
 
+    /** A trap springs at some time after it is armed, and a run without faults needs time for its violation. */
     private Duration timeLimit(List<Scheduled> faults) {
+        Duration whole = Duration.ofSeconds((long) Math.ceil(recorded.timeLimitSeconds()));
+        Duration open = violatedAt.orElse(whole);
         Duration last = faults.stream()
-                .map(fault -> fault.end().plus(AFTERWARDS))
+                .map(fault -> fault.trigger().isPresent() ? Collections.max(List.of(open, fault.end())) : fault.end())
                 .max(Duration::compareTo)
-                .orElse(Duration.ofSeconds(Math.round(recorded.timeLimitSeconds())));
-        return Duration.ofSeconds(Math.min(Math.round(recorded.timeLimitSeconds()), last.toSeconds() + 1));
+                .orElse(open);
+        return Duration.ofSeconds(
+                Math.min(whole.toSeconds(), last.plus(AFTERWARDS).toSeconds() + 1));
     }
 
     private boolean tell(Optional<Left> found) {

@@ -18,6 +18,7 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.disk.BreakDisk;
+import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.internal.ShellQuoting;
 import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.net.Network;
@@ -214,13 +215,15 @@ final class KubernetesCluster
     }
 
     private Injection withDisks(Fault fault, Field field) {
-        List<PodNode> onDisk = fault instanceof BreakDisk
+        boolean stalls = (fault instanceof BreakDisk disk && disk.losesWrites())
+                || (fault instanceof Trap trap && trap.effect().crashes());
+        List<PodNode> onDisk = fault instanceof BreakDisk || fault instanceof Trap
                 ? fault.targets().stream().map(this::of).toList()
                 : List.of();
         // A pod that has replaced another gets its disk only now, because that restart would have disturbed a rollout.
         Set<String> restarted =
                 disks.mount(onDisk).stream().map(node -> node.member().node()).collect(Collectors.toSet());
-        onDisk.forEach(node -> node.pod().diskStalls(((BreakDisk) fault).losesWrites()));
+        onDisk.forEach(node -> node.pod().diskStalls(stalls));
         try {
             return new LivenessRestarts(fault, field, events, restarted, () -> withClockMargin(fault, field));
         } finally {

@@ -1,4 +1,4 @@
-package dev.faultline.harness.fault.disk;
+package dev.faultline.harness.fault.internal.trap;
 
 import java.util.Map;
 
@@ -12,11 +12,11 @@ import java.util.Map;
  * @param tornBytes what is left of the write that was torn; 0 if none was
  * @param tornOf the length of that write
  */
-record Loss(long bytes, long differing, int files, int names, long tornBytes, long tornOf) {
-    static final Loss NONE = new Loss(0, 0, 0, 0, 0, 0);
+public record Loss(long bytes, long differing, int files, int names, long tornBytes, long tornOf) {
+    public static final Loss NONE = new Loss(0, 0, 0, 0, 0, 0);
 
     /** Reads what {@code faultline-disk lose} printed. */
-    static Loss parse(String printed) {
+    public static Loss parse(String printed) {
         Loss sum = NONE;
         for (String line : printed.lines().toList()) {
             String[] words = line.split("\t");
@@ -42,21 +42,21 @@ record Loss(long bytes, long differing, int files, int names, long tornBytes, lo
     }
 
     /** Whether anything reads differently now. */
-    boolean any() {
+    public boolean any() {
         return differing > 0;
     }
 
     /** Whether there was nothing to lose: all that was written had been synced. */
-    boolean none() {
+    public boolean none() {
         return bytes == 0 && names == 0;
     }
 
     /** Whether a write survived in part. */
-    boolean torn() {
+    public boolean torn() {
         return tornBytes > 0 && tornBytes < tornOf;
     }
 
-    Map<String, Object> numbers() {
+    public Map<String, Object> numbers() {
         return Map.of(
                 "bytesLost", bytes,
                 "bytesThatDiffer", differing,

@@ -1,0 +1,100 @@
+package dev.faultline.harness.fault.internal.trap;
+
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.Trigger.FileCall;
+import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Decides the fate of a call that the disk helper holds. The proof is that the helper held it, and that a killed process is gone. */
+final class TrapInjection implements Injection {
+    private final Field field;
+    private final Trap trap;
+    private final Node node;
+    private final DiskHelper disk;
+    private final Revival revival;
+    private final SystemUnderTest.Process victim;
+    private final long from;
+    private long to;
+    private boolean gone;
+    private Loss loss = Loss.NONE;
+
+    /** How long the helper held a call that was not ended by a crash; negative if it held none. */
+    private long heldMillis = -1;
+
+    TrapInjection(Field field, Trap trap) {
+        this.field = field;
+        this.trap = trap;
+        this.node = field.cluster().node(trap.targets().first());
+        this.disk = DiskHelper.on(field.cluster(), node);
+        this.revival = new Revival(field);
+        this.victim = revival.victim(node);
+        if (trap.effect().crashes()) {
+            crash();
+        } else if (trap.effect() != TrapEffect.DELAY) {
+            heldMillis = Long.parseLong(disk.command("release", trap.effect().word()));
+        }
+        this.from = field.clock().nanos();
+    }
+
+    /** The process cannot exit until its held calls have returned. */
+    private void crash() {
+        revival.signal(node, victim, "-KILL");
+        switch (trap.effect()) {
+            case KILL -> disk.command("release", "killed");
+            case TORN -> loss = Loss.parse(disk.command("lose", "torn", Integer.toString(trap.seed())));
+            default -> loss = Loss.parse(disk.command("lose"));
+        }
+        gone = revival.gone(node);
+    }
+
+    @Override
+    public void observe() {
+        gone = field.system().process(node).isEmpty() && (gone || !trap.effect().crashes());
+        to = field.clock().nanos();
+    }
+
+    @Override
+    public void heal() {
+        if (trap.effect() == TrapEffect.DELAY && heldMillis < 0) {
+            heldMillis = Long.parseLong(disk.command("release", "ok"));
+        }
+        if (!trap.effect().crashes()) {
+            revival.endIfDiskIsGivenUp(node);
+        }
+        revival.startWhereNoneRuns(List.of(node));
+    }
+
+    @Override
+    public Evidence evidence() {
+        FileCall call = trap.sprung().orElseThrow();
+        Map<String, Object> numbers = new TreeMap<>(Map.of(CrashPoints.MEASUREMENT, call.point()));
+        String outcome;
+        if (trap.effect().crashes()) {
+            numbers.put("killedPid", victim.pid());
+            outcome =
+                    " until process " + victim.pid() + (gone ? " was killed" : " got SIGKILL, but a process still ran");
+            if (trap.effect() != TrapEffect.KILL) {
+                numbers.putAll(loss.numbers());
+                outcome += ", and then discarded " + loss;
+            }
+        } else {
+            numbers.put("heldMillis", heldMillis);
+            outcome = (heldMillis < 0 ? ", but released it too early" : " for " + heldMillis + " ms")
+                    + (trap.effect() == TrapEffect.DELAY || heldMillis < 0 ? "" : ", and then refused it")
+                    + (gone ? "; " + field.system().name() + " exited by itself" : "");
+        }
+        return new Evidence(
+                trap.effect().crashes() ? gone : heldMillis >= 0,
+                from,
+                to,
+                "the file system below the data directory held the call",
+                "on " + node + ", the disk held " + call.phrase() + outcome,
+                numbers);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.faultline.harness.run.fault;
+
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.store.ProcessEffect;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Knows which nodes are hit, and with {@code --rapid} decides how long a random fault waits. A node counts as hit from its fault
+ * until the cluster is next seen to have recovered.
+ */
+final class Pacer {
+    private static final Duration PACE = Duration.ofMillis(50);
+
+    private final RunClock clock;
+    private final Pace pace;
+    private final Duration gap;
+    private final ActiveFaults active;
+    private final RecoveryWatch recovery;
+    private final BooleanSupplier interrupted;
+
+    /** @param interrupted whether a triggered fault needs the fault thread, or the run is being stopped */
+    Pacer(
+            RunClock clock,
+            Pace pace,
+            Duration gap,
+            ActiveFaults active,
+            RecoveryWatch recovery,
+            BooleanSupplier interrupted) {
+        this.clock = clock;
+        this.pace = pace;
+        this.gap = gap;
+        this.active = active;
+        this.recovery = recovery;
+        this.interrupted = interrupted;
+    }
+
+    boolean isRapid() {
+        return pace.rapid();
+    }
+
+    /** Whether the test's targets allow this fault besides the nodes that are hit. Any thread may call it. */
+    boolean allows(Fault fault) {
+        Set<String> hit = hit();
+        return !hit.addAll(fault.targets()) || pace.mayHit().test(hit);
+    }
+
+    /** The same for a random fault, which was drawn from the targets and so is always allowed in a healthy cluster. */
+    boolean allowsRandom(Fault fault) {
+        return !pace.rapid() || hit().isEmpty() || allows(fault);
+    }
+
+    private Set<String> hit() {
+        Set<String> hit = new HashSet<>(recovery.awaited());
+        active.faults().forEach(fault -> hit.addAll(fault.targets()));
+        return hit;
+    }
+
+    /** Whether a node is still recovering from a healed fault. */
+    boolean isRecovering() {
+        return pace.rapid() && !recovery.awaited().isEmpty();
+    }
+
+    /**
+     * Waits until the cluster is fit for this fault. Half of the kills and partitions come at once, in the middle of the recovery.
+     * The other half wait until the nodes answer and have had time for some writes. Other kinds need a recovered cluster for their proof.
+     *
+     * @return false if the fault must be left out
+     */
+    boolean await(Planned next, long deadline) {
+        if (!isRecovering()) {
+            return true;
+        }
+        boolean robust = next.ofKind().processEffect() == ProcessEffect.KILLED
+                || next.ofKind().blocksLinks();
+        if (robust && next.seed().fork("at once").dice().below(2) == 0) {
+            return true;
+        }
+        if (!active.isEmpty()) {
+            return robust;
+        }
+        boolean limited = !pace.mayHit().test(Set.copyOf(clock.field().cluster().names()));
+        if (!(robust && !limited ? awaitAnswers(deadline) : awaitRecovery(deadline))) {
+            return false;
+        }
+        long end = clock.now() + gap.toNanos();
+        Await.until(clock.field().clock(), gap, PACE, () -> clock.now() >= end || interrupted.getAsBoolean());
+        return !interrupted.getAsBoolean();
+    }
+
+    /** Returns false if the cluster had not recovered when the wait had to end. */
+    boolean awaitRecovery(long deadline) {
+        return active.isEmpty() && recovery.await(left(deadline), interrupted);
+    }
+
+    private boolean awaitAnswers(long deadline) {
+        Field field = clock.field();
+        Set<String> silent = new TreeSet<>(recovery.awaited());
+        silent.retainAll(field.cluster().names());
+        Await.until(field.clock(), left(deadline), PACE, () -> {
+            silent.removeIf(node -> !interrupted.getAsBoolean()
+                    && field.system().ready(field.cluster().node(node)));
+            return silent.isEmpty() || interrupted.getAsBoolean();
+        });
+        return silent.isEmpty();
+    }
+
+    private Duration left(long deadline) {
+        return Duration.ofNanos(Math.max(0, deadline - clock.now()));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.faultline.harness.run.internal.resolve;
+
+import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.fault.Aim;
+import dev.faultline.harness.fault.FaultPlan;
+import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.fault.Scheduled;
+import dev.faultline.harness.fault.Target;
+import dev.faultline.harness.fault.Trigger;
+import dev.faultline.harness.fault.Trigger.FileCall;
+import dev.faultline.harness.fault.internal.trap.TrapWatcher;
+import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.process.Kill;
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.option.internal.ExtendLoad;
+import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Seed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Resolves {@code --trap}, {@code --first-fault}, {@code --final-restart} and {@code --rapid}. */
+public final class TimingOptions {
+    private static final Duration RESTART_HOLD = Duration.ofMillis(100);
+
+    private TimingOptions() {}
+
+    /** The pace of a test whose settings have been resolved. */
+    public static Pace pace(TestSettings settings, SystemUnderTest system, int nodes) {
+        return new Pace(
+                settings.get(Setting.RAPID),
+                settings.find(Setting.FIRST_FAULT).orElse(Duration.ZERO),
+                settings.get(Setting.FINAL_RESTART),
+                !settings.isDefault(Setting.TRAP) && !ExtendLoad.isOn(settings.get(Setting.OPTIONS)),
+                mayHit(settings, system, NodeNames.of(nodes)));
+    }
+
+    private static Predicate<Set<String>> mayHit(TestSettings settings, SystemUnderTest system, List<String> nodes) {
+        List<String> words = settings.get(Setting.TARGETS);
+        if (words.contains(Target.ALL.word())) {
+            return any -> true;
+        }
+        List<Aim> aims = words.stream()
+                .flatMap(word -> Aim.named(Setting.TARGETS.name(), word, system.topology(nodes), nodes).stream())
+                .toList();
+        return hit -> aims.stream().anyMatch(aim -> aim.admits(hit));
+    }
+
+    /** @throws IllegalArgumentException if the provider cannot honor these options */
+    static void requireRealTime(FaultSelection selection) {
+        for (Setting<?> setting : List.of(Setting.TRAP, Setting.FIRST_FAULT, Setting.FINAL_RESTART, Setting.RAPID)) {
+            if (!selection.settings().isDefault(setting) && selection.provider().offers(Capability.VIRTUAL_TIME)) {
+                throw new IllegalArgumentException(setting + ": needs provider docker, kubernetes or ssh, not "
+                        + selection.provider().name());
+            }
+        }
+    }
+
+    /** The plan with the traps and the final restarts after its random faults. */
+    static FaultPlan addTo(FaultPlan plan, FaultSelection selection, Seed seed) {
+        TestSettings settings = selection.settings();
+        List<String> nodes = NodeNames.of(selection.nodes());
+        Pace pace = pace(settings, selection.system(), nodes.size());
+        Duration limit = settings.get(Setting.TIME_LIMIT);
+        if (pace.firstFault().isNegative() || pace.firstFault().compareTo(limit) >= 0) {
+            throw new IllegalArgumentException("--first-fault: must be less than the --time-limit of "
+                    + Amounts.text(limit) + ", not " + Amounts.text(pace.firstFault()));
+        }
+        List<PlanEntry> entries = new ArrayList<>(plan.faults());
+        Optional<String> only = Optional.of("leader")
+                .filter(word -> settings.get(Setting.TARGETS).equals(List.of(word)));
+        for (String text : settings.get(Setting.TRAP)) {
+            int number = entries.size() + 1;
+            Scheduled trap = TrapWords.read(
+                    text,
+                    number,
+                    pace.firstFault(),
+                    only.filter(any -> selection.system() instanceof HasLeader),
+                    nodes,
+                    selection.system().topology(nodes),
+                    seed.fork("trap").fork(number));
+            selection.requireKind(Setting.TRAP.name(), trap.kind());
+            entries.add(trap);
+        }
+        requireTriggers(Setting.TRAP.name(), entries, selection);
+        if (pace.finalRestart()) {
+            selection.requireKind(Setting.FINAL_RESTART.name(), "kill");
+            List<List<String>> turns = pace.mayHit().test(Set.copyOf(nodes))
+                    ? List.of(nodes)
+                    : nodes.stream()
+                            .filter(node -> pace.mayHit().test(Set.of(node)))
+                            .map(List::of)
+                            .toList();
+            for (int i = 0; i < turns.size(); i++) {
+                entries.add(new Scheduled(
+                        entries.size() + 1,
+                        new Kill(new TreeSet<>(turns.get(i))),
+                        limit.plus(RESTART_HOLD.multipliedBy(i)),
+                        RESTART_HOLD));
+            }
+        }
+        return new FaultPlan(entries, plan.gap(), plan.patience(), plan.offsets(), plan.variants());
+    }
+
+    /** @throws IllegalArgumentException if the system or the provider cannot give an entry the event that it waits for */
+    static void requireTriggers(String option, List<? extends PlanEntry> entries, FaultSelection selection) {
+        int traps = 0;
+        for (PlanEntry any : entries) {
+            if (!(any instanceof Scheduled entry) || entry.trigger().isEmpty()) {
+                continue;
+            }
+            Optional<FileCall> call = entry.trigger().flatMap(Trigger::fileCall);
+            SystemUnderTest system = selection.system();
+            ProviderSupport provider = selection.provider();
+            String problem = null;
+            if (entry.needsLeader() && !(system instanceof HasLeader)) {
+                problem = "a trap depends on the leader, but " + system.name() + " does not report one";
+            } else if (entry.trigger().get().event() instanceof Trigger.LogLine
+                    && system.logs().isEmpty()) {
+                problem = system.name() + " has no log";
+            } else if (call.isPresent() && provider.offers(Capability.VIRTUAL_TIME)) {
+                problem = "crash points need provider docker, kubernetes or ssh, not " + provider.name();
+            } else if (call.filter(FileCall::firstStart).isPresent() && !provider.offers(Capability.LOCAL_CONTAINERS)) {
+                problem = "a trap in the first start needs provider docker, not " + provider.name();
+            } else if (call.isPresent() && ++traps > TrapWatcher.TRAPS_MAX) {
+                problem = "a run can have at most " + TrapWatcher.TRAPS_MAX + " traps at crash points";
+            }
+            if (problem != null) {
+                throw new IllegalArgumentException(option + ": " + problem);
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.faultline.hunt.internal;
+
+import dev.faultline.harness.run.internal.verdict.FailedStartRule;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.shrink.Harm;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names what is wrong with a run in words that stay the same from run to run, such as {@code set: lost}. */
+public final class Symptoms {
+    private static final int CHARS_MAX = 120;
+    private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
+    private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
+
+    /** These checkers quote a node's log after this text, and only the quotation tells their findings apart. */
+    private static final Map<String, String> QUOTING =
+            Map.of("logs", " logged: ", FailedStartRule.NAME, "its log says: ");
+
+    private Symptoms() {}
+
+    /** One for each kind of anomaly that any checker has found, so that a known one cannot hide another. */
+    public static List<String> of(VerdictRecord verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.verdict().equals("invalid"))
+                .flatMap(Symptoms::of)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> of(Found found) {
+        String quoting = QUOTING.get(found.checker());
+        int at = quoting == null ? -1 : found.sentence().indexOf(quoting);
+        Stream<String> words = quoting == null || at < 0
+                ? Harm.of(found).words().stream().sorted()
+                : Stream.of(folded(found.sentence().substring(at + quoting.length())));
+        List<String> named = words.map(word -> found.checker() + ": " + word).toList();
+        return named.isEmpty() ? Stream.of(found.checker()) : named.stream();
+    }
+
+    private static String folded(String line) {
+        String text = NUMBERS.matcher(VARYING.matcher(line.replaceFirst(" \\(and \\d+ more lines\\)$", ""))
+                        .replaceAll("#"))
+                .replaceAll("#");
+        return text.substring(0, Math.min(text.length(), CHARS_MAX)).strip();
+    }
+
+    /** Whether it is about a node that has ended, which explains why the cluster did not recover. */
+    static boolean isDeadNode(String symptom) {
+        return QUOTING.containsKey(symptom.split(":", 2)[0]);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.hunt.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.time.Seed;
+import dev.faultline.systems.leader.SingleLeader;
+import dev.faultline.workloads.register.Register;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FindingsTest {
+    private static List<String> symptoms(Found... found) {
+        return Symptoms.of(new VerdictRecord("invalid", "", List.of(), List.of(found), List.of(), Map.of(), 0));
+    }
+
+    private static Found invalid(String checker, String sentence, Map<String, Object> details) {
+        return new Found(checker, "invalid", sentence, details);
+    }
+
+    private static Findings.Violation round(int number, String... symptoms) {
+        RoundResult result = new RoundResult(
+                number,
+                "watch",
+                "mix",
+                6,
+                20,
+                "invalid",
+                "why",
+                9,
+                Map.of(),
+                false,
+                false,
+                false,
+                "run",
+                "kept",
+                List.of(symptoms),
+                Observed.NOTHING);
+        return new Findings.Violation(
+                result, new TestBuilder(new SingleLeader(), new Register()).build(new Seed(1)), Map.of());
+    }
+
+    @Test
+    void each_anomaly_of_each_checker_is_a_symptom() {
+        assertThat(symptoms(
+                        invalid("watch", "", Map.of("anomalies", Map.of("reliable", 1, "bookmarkable", 4))),
+                        new Found("stats", "valid", "", Map.of()),
+                        invalid("set", "", Map.of("lost", 3, "unexpected", 0)),
+                        invalid("linearizable", "key 7 is not linearizable", Map.of())))
+                .containsExactly("watch: bookmarkable", "watch: reliable", "set: lost", "linearizable");
+    }
+
+    @Test
+    void log_lines_that_differ_only_in_numbers_and_nodes_are_one_symptom() {
+        List<String> first = symptoms(invalid(
+                "logs",
+                "n1/etcd.log logged: 2026-01-02T10:11:12Z panic: tocommit(17) of 8e9e05c5 (and 3 more lines)",
+                Map.of()));
+        assertThat(symptoms(invalid(
+                        "logs", "n3/etcd.log logged: 2026-11-22T01:02:03Z panic: tocommit(5) of a1b2c3d4", Map.of())))
+                .isEqualTo(first);
+        assertThat(symptoms(invalid("logs", "n3/etcd.log logged: 2026-11-22T01:02:03Z panic: page is freed", Map.of())))
+                .isNotEqualTo(first);
+    }
+
+    @Test
+    void a_known_symptom_does_not_hide_another_in_the_same_round() {
+        Findings findings = new Findings(List.of("bookmarkable"));
+        assertThat(findings.isNew(round(1, "watch: bookmarkable").round())).isFalse();
+        Findings.Violation both = round(2, "watch: bookmarkable", "watch: reliable");
+        assertThat(findings.isNew(both.round())).isTrue();
+        findings.add(both);
+        assertThat(findings.examples().values()).containsExactly(List.of("watch: reliable"));
+    }
+
+    @Test
+    void each_symptom_is_listed_once_with_the_round_that_shows_it_most_plainly() {
+        Findings findings = new Findings(List.of());
+        List.of(round(1, "a", "b"), round(2, "b"), round(3, "b"), round(4, "c", "d"))
+                .forEach(findings::add);
+        assertThat(findings.examples().keySet())
+                .extracting(found -> found.round().number())
+                .containsExactly(1, 2, 4);
+        assertThat(findings.examples().values()).containsExactly(List.of("a"), List.of("b"), List.of("c", "d"));
+    }
+}

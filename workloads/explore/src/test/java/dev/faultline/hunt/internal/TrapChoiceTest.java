@@ -1,0 +1,90 @@
+package dev.faultline.hunt.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.time.Dice;
+import dev.faultline.harness.time.Seed;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TrapChoiceTest {
+    private final Dice dice = new Seed(1).dice();
+
+    private static TrapChoice choice(boolean firstStart, TrapEffect... effects) {
+        Scope base = Hunts.scope();
+        return new TrapChoice(new Scope(
+                base.system(),
+                base.checks(),
+                base.faults(),
+                base.targets(),
+                base.nodeCounts(),
+                List.of(),
+                new Scope.Reach(true, List.of(effects), firstStart, Map.of())));
+    }
+
+    private static Observed seen(Map<String, Long> points, String... sprung) {
+        return new Observed(
+                points,
+                Set.of("sync db"),
+                List.of(sprung),
+                Map.of("became leader at term", 3L, "sent a heartbeat", 900L),
+                false);
+    }
+
+    private static Map<String, Long> points(int count) {
+        return IntStream.range(0, count)
+                .boxed()
+                .collect(Collectors.toMap(i -> "sync file-" + (char) ('a' + i), i -> 1L));
+    }
+
+    @Test
+    void the_first_round_traps_any_file() {
+        assertThat(choice(false, TrapEffect.KILL).atPoints(dice)).contains("kill first-write *", "kill rename *");
+    }
+
+    @Test
+    void every_point_is_set_once_before_any_is_set_again() {
+        TrapChoice choice = choice(false, TrapEffect.KILL);
+        choice.learn(seen(points(20)));
+        assertThat(Stream.concat(choice.atPoints(dice).stream(), choice.atPoints(dice).stream()))
+                .hasSize(20)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_trap_that_has_not_sprung_comes_before_one_that_has() {
+        TrapChoice choice = choice(false, TrapEffect.KILL);
+        choice.learn(seen(points(11), "kill sync file-c"));
+        assertThat(choice.atPoints(dice)).hasSize(10).doesNotContain("kill sync file-c");
+    }
+
+    @Test
+    void no_round_mixes_errors_with_crashes_and_only_a_named_first_start_is_trapped() {
+        TrapChoice choice = choice(false, TrapEffect.values());
+        choice.learn(seen(points(8)));
+        assertThat(choice.atPoints(dice)).allMatch(trap -> trap.matches("kill sync file-."));
+        assertThat(choice.atPoints(dice)).allMatch(trap -> trap.matches("(eio|delay) sync file-."));
+        assertThat(choice.atPoints(dice)).allMatch(trap -> trap.matches("(lose|torn|lose-strict) sync file-."));
+
+        TrapChoice named = choice(true, TrapEffect.KILL);
+        named.learn(seen(points(1)));
+        assertThat(named.atPoints(dice)).anyMatch(trap -> trap.matches("kill sync db . first-start"));
+    }
+
+    @Test
+    void the_rarest_log_line_comes_first() {
+        TrapChoice choice = choice(false, TrapEffect.KILL);
+        choice.learn(seen(Map.of()));
+        assertThat(choice.onEvents(dice))
+                .startsWith("kill log became leader at term")
+                .endsWith("kill leader-change");
+        assertThat(Observed.phrase("{\"ts\":\"2026-01-02\",\"msg\":\"8e9e05c5 became leader at term 3\"}"))
+                .contains("became leader at term");
+    }
+}

@@ -1,0 +1,39 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.internal.console.ExitCode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TrapOptionTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--trap=kill|--trap: must be EFFECT[@NODE] CALL FILE",
+                "--trap=burn sync db|--trap: no effect",
+                "--trap=kill fsync db|--trap: no event",
+                "--trap=kill sync|--trap: must be EFFECT",
+                "--trap=kill sync db 0|--trap: must be EFFECT",
+                "--trap=kill@n9 sync db|--trap: no node",
+                "--trap=kill@leader sync db first-start|--trap: there is no leader in the first start",
+                "--trap=kill log (|--trap: ( is not a regular expression",
+                "--trap=eio leader-change|--trap: must be EFFECT",
+                "--first-fault=60s|--first-fault: must be less than the --time-limit"
+            })
+    void a_mistake_gets_one_line(String option, String message) {
+        Terminal.Ended ended = Terminal.run("run", "--system=etcd", "--time-limit=60", "--dry-run", option);
+        assertThat(ended.code()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+        assertThat(ended.err()).singleElement().asString().startsWith(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--trap=kill sync log", "--rapid", "--final-restart", "--first-fault=1s"})
+    void a_simulation_refuses_what_it_would_ignore(String option) {
+        Terminal.Ended ended = Terminal.run("run", "--system=single-leader", option);
+        assertThat(ended.code()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+        assertThat(ended.err()).singleElement().asString().contains("needs provider docker");
+    }
+}

@@ -1,0 +1,143 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.store.FaultsRecord.Window;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Traps on a server whose start is safe or unsafe by construction, and on etcd. */
+@ExtendWith(Containers.class)
+@Tag("slow")
+class CrashPointsIT {
+    /** At each start the script rewrites a file, which must never be empty. Only a crash just before the write can leave it so. */
+    private static final String COMPOSE = """
+            services:
+              db:
+                build: {context: "%s", args: {BASE: "%s"}}
+                entrypoint: [sh, -c]
+                command:
+                  - |
+                    if [ -e state ] && [ ! -s state ]; then echo 'error: the state is empty'; exit 1; fi
+                    %s
+                    exec redis-server --protected-mode no --appendonly yes --appendfsync always
+            x-faultline:
+              client: redis://{host}:{port}
+              port: 6379
+              data: /data
+              guarantees: {workloads: [set], faults: [kill, "trap:kill"]}
+            """;
+
+    private static final String IN_PLACE = "echo 1 > state";
+    private static final String BY_RENAME = "echo 1 > state.new && mv state.new state";
+    private static final String SHORT =
+            "--workload=set --rate=50 --concurrency=2 --safety-only --recovery-time=10s --seed=1";
+
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path results;
+
+    private String system(String update) throws IOException {
+        String text =
+                COMPOSE.formatted(Path.of("src/it/compose/redis").toAbsolutePath(), TutorialIT.baseImage(), update);
+        return "--system=" + Files.writeString(folder.resolve("compose.yaml"), text);
+    }
+
+    private Harness run(int exitCode, String words, String... more) throws Exception {
+        Harness run = Harness.run(
+                results,
+                Stream.concat(Stream.of(words.split(" ", -1)), Stream.of(more)).toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        return run;
+    }
+
+    private static String restarts(int seconds) {
+        return "run " + SHORT
+                + " --faults=kill --fault-hold=200ms --fault-interval=1s --fault-limit=kill=1 --time-limit=" + seconds;
+    }
+
+    @Test
+    void a_node_that_cannot_start_after_a_kill_at_a_point_is_a_violation_that_its_schedule_repeats() throws Exception {
+        Harness run = run(1, restarts(8), system(IN_PLACE), "--trap=kill first-write state*");
+        assertThat(run.verdict().sentence())
+                .contains("cannot start after", "was killed before the first write to state", "the state is empty");
+
+        Harness again = run(
+                1,
+                "run " + SHORT + " --time-limit=8",
+                system(IN_PLACE),
+                "--schedule=" + run.folder().schedule().toRealPath());
+        assertThat(again.verdict().sentence()).contains("cannot start after");
+    }
+
+    @Test
+    void a_node_that_replaces_its_file_survives_the_same_trap() throws Exception {
+        Harness run = run(0, restarts(8), system(BY_RENAME), "--trap=kill first-write state*");
+        assertThat(run.output()).contains("was killed before the first write to state.new  proved");
+    }
+
+    @Test
+    void a_node_may_refuse_to_start_after_an_error() throws Exception {
+        Harness run = run(2, restarts(10), system(IN_PLACE + " || exit 1"), "--trap=eio first-write state");
+        assertThat(run.verdict().findings()).noneMatch(found -> found.checker().equals("restart"));
+    }
+
+    @Test
+    void a_crash_in_the_first_start_is_survived_or_is_a_violation() throws Exception {
+        String trap = "--trap=kill first-write state* first-start";
+        assertThat(run(1, "run " + SHORT + " --time-limit=3", system(IN_PLACE), trap)
+                        .verdict()
+                        .sentence())
+                .contains("cannot start after a crash in its first start", "the state is empty");
+        assertThat(run(0, "run " + SHORT + " --time-limit=3", system(BY_RENAME), trap)
+                        .folder()
+                        .report())
+                .content()
+                .contains("in the first start");
+    }
+
+    @Test
+    void a_trap_that_never_springs_does_not_pass() throws Exception {
+        assertThat(run(2, restarts(5), system(BY_RENAME), "--trap=kill sync no-such-file")
+                        .verdict()
+                        .sentence())
+                .contains("never fired: no node reached a sync of no-such-file");
+    }
+
+    @Test
+    void a_hunt_finds_the_point_by_itself() throws Exception {
+        Harness hunt = run(1, "hunt --budget=8m --shrink-time=0 --recovery-time=10s --seed=1", system(IN_PLACE));
+        assertThat(hunt.output()).contains("shows:  restart: error: the state is empty");
+    }
+
+    @Test
+    void etcd_survives_every_effect_and_only_one_node_is_hit_at_a_time() throws Exception {
+        List<String> effects = List.of("kill", "lose", "torn", "lose-strict", "eio", "full", "delay");
+        Harness run = run(
+                0,
+                "run --system=etcd --nodes=3 --workload=set --rate=100 --op-timeout=3s --time-limit=60 --safety-only --rapid"
+                        + " --targets=one --final-restart --seed=1",
+                effects.stream()
+                        .map(effect -> "--trap=" + effect + (effect.equals("full") ? " write" : " sync") + " *.wal 20")
+                        .toArray(String[]::new));
+
+        List<Window> faults = run.faults().faults();
+        assertThat(faults)
+                .extracting(Window::shape)
+                .containsAll(effects.stream().map(effect -> "trap-" + effect).toList());
+        assertThat(faults)
+                .allMatch(fault -> fault.segments().isEmpty() && fault.targets().size() == 1);
+        assertThat(faults.subList(effects.size(), faults.size()))
+                .extracting(Window::summary)
+                .containsExactly("kill n1", "kill n2", "kill n3");
+    }
+}
