@@ -11,6 +11,7 @@ import dev.faultline.harness.fault.clock.Skew;
 import dev.faultline.harness.fault.clock.SkewClock;
 import dev.faultline.harness.fault.combined.KillInCut;
 import dev.faultline.harness.fault.disk.BreakDisk;
+import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.membership.AddMember;
 import dev.faultline.harness.fault.membership.RemoveMember;
 import dev.faultline.harness.fault.membership.ReplaceMember;
@@ -167,7 +168,11 @@ class ScheduleFileTest {
     void every_kind_of_fault_can_be_written() {
         assertThat(everyFault())
                 .extracting(fault -> fault.getClass().getSimpleName())
-                .containsAll(FORMS.stream().map(Form::name).toList());
+                // A trap needs a trigger, so TrapScheduleTest writes it.
+                .containsAll(FORMS.stream()
+                        .filter(form -> !form.equals(Trap.FORM))
+                        .map(Form::name)
+                        .toList());
         assertThat(FORMS).extracting(Form::name).doesNotHaveDuplicates();
     }
 
@@ -348,7 +353,8 @@ class ScheduleFileTest {
         "kind": "kill", "atMillis": 9000, "holdMillis": 1, "targets": ["follower", "follower"] ! targets[1]: "follower" is listed twice, and stands for the same node both times
         "kind": "kill", "on": {"fault": "F1"}, "atMillis": 9000, "delayMillis": 51000, "holdMillis": 1, "targets": ["n1"] ! delayMillis: must be less than the 51000 ms from atMillis to the time limit, not 51000
         "kind": "kill", "on": "NEWLEADER"                ! on: must be an object
-        "kind": "kill", "on": {"log": "a", "fault": "F1"} ! on: must have exactly one of the fields log, leaderChange, fault
+        "kind": "kill", "on": {"log": "a", "fault": "F1"} ! on: must have exactly one of the fields log, leaderChange, fault, call
+
         "kind": "kill", "on": {"fault": "F1", "node": "n1"} ! on.node: no such field (fault)
         "kind": "kill", "on": {"fault": "F2"}            ! on.fault: no earlier fault "F2" (F1)
         "kind": "kill", "on": {"leaderChange": false}    ! on.leaderChange: must be true, not false
