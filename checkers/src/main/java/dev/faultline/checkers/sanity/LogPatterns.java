@@ -75,6 +75,10 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                     Pattern.compile("The meta file length 0 is less than the expected header length")));
 
     /** Nobody reads more, and one cause repeats itself. */
+    /** The detail of a finding that has one alarming line of each kind. Lines that differ only in numbers are of one kind. */
+    public static final String MESSAGES = "messages";
+
+    private static final int MESSAGES_MAX = 50;
     private static final int LINES_MAX = 20;
 
     /** A longer line is data, not a message; its beginning says enough. */
@@ -161,6 +165,7 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
     /** Checks the log of each node, given by node name as its lines in order. */
     public Finding find(Map<String, ? extends Iterable<String>> logs) {
         List<Line> found = new ArrayList<>();
+        Map<String, String> messages = new LinkedHashMap<>();
         long total = 0;
         long read = 0;
         for (Map.Entry<String, ? extends Iterable<String>> log : new TreeMap<>(logs).entrySet()) {
@@ -169,6 +174,12 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                 number++;
                 if (alarms(line)) {
                     total++;
+                    if (messages.size() < MESSAGES_MAX) {
+                        String text = shortened(line).strip();
+                        messages.putIfAbsent(
+                                text.replaceAll("[0-9a-f]*[0-9][0-9a-f]*", "#"),
+                                text.substring(0, Math.min(text.length(), QUOTED_MAX)));
+                    }
                     if (found.size() < LINES_MAX) {
                         found.add(new Line(log.getKey(), number, shortened(line)));
                     }
@@ -180,6 +191,9 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("nodes", logs.size());
         details.put("lines", read);
+        if (!messages.isEmpty()) {
+            details.put(MESSAGES, List.copyOf(messages.values()));
+        }
         return new Finding("logs", verdict, details);
     }
 

@@ -146,15 +146,15 @@ public final class Aim {
         return target.pool();
     }
 
-    /** Whether one fault with this aim could hit all these nodes. */
+    /** Whether this aim allows all these nodes to be hit at once, whichever node leads. An aim at links or at a follower allows none. */
     public boolean admits(Set<String> nodes) {
-        List<String> pool = Stream.concat(
-                        target.pool().stream(), Stream.ofNullable(source).flatMap(end -> end.pool().stream()))
-                .toList();
-        int most = source != null
-                ? pool.size()
-                : target.part() == Part.UNSPECIFIED ? 1 : target.part().size(pool.size());
-        return pool.containsAll(nodes) && nodes.size() <= most;
+        int most = target.part() == Part.UNSPECIFIED
+                ? 1
+                : target.part().size(target.pool().size());
+        return source == null
+                && target.part() != Part.FOLLOWER
+                && target.pool().containsAll(nodes)
+                && nodes.size() <= most;
     }
 
     boolean isLeader() {

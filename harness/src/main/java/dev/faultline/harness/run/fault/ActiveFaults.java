@@ -5,8 +5,10 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.OtherFaults;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +19,9 @@ final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
     private final boolean rapid;
+
+    /** In a rapid run, the nodes that were restarted after a crash and have not answered yet, with their number of further starts. */
+    final Map<String, Integer> starting = new ConcurrentHashMap<>();
 
     /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
     private final List<FaultWindow> ended = new ArrayList<>();
@@ -61,6 +66,7 @@ final class ActiveFaults {
     /** Adds a fault that is about to be injected, and returns its view of the others. */
     OtherFaults add(FaultWindow window) {
         Member added = new Member(window);
+        starting.keySet().removeAll(window.fault.restarted());
         members.forEach(member -> member.met.add(window.fault));
         members.add(added);
         return added;
@@ -118,9 +124,10 @@ final class ActiveFaults {
      * yet undone. Only the fault thread may call it.
      */
     Set<String> expectedDown() {
-        return Stream.concat(windows().stream(), ended.stream().filter(window -> window.healAttempts == 0))
-                .flatMap(window -> window.fault.restarted().stream())
-                .collect(Collectors.toSet());
+        Stream<String> ofFaults = Stream.concat(
+                        windows().stream(), ended.stream().filter(window -> window.healAttempts == 0))
+                .flatMap(window -> window.fault.restarted().stream());
+        return Stream.concat(ofFaults, starting.keySet().stream()).collect(Collectors.toSet());
     }
 
     /** Why this fault cannot be injected now; empty if it can. */

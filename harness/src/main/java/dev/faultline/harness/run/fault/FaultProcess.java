@@ -95,7 +95,7 @@ public final class FaultProcess {
         this.recoveryTime = recoveryTime;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin);
-        this.pacer = new Pacer(clock, pace, plan.gap(), active, recoveryWatch, this::isInterrupted);
+        this.pacer = new Pacer(clock, pace, plan, recoveryTime, watch, active, recoveryWatch, this::isInterrupted);
         this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
         this.records = new FaultRecords(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
@@ -140,7 +140,14 @@ public final class FaultProcess {
     /** @param missingKinds whether the load goes on for missing kinds too, and not only for the final restarts */
     public LoadExtension extension(Duration timeLimit, boolean missingKinds, Consumer<List<String>> announce) {
         return new LoadExtension(
-                plan, missingKinds, entry -> pace.isFinal(entry, timeLimit), injector, records, timeLimit, announce);
+                plan,
+                missingKinds,
+                entry -> pace.isFinal(entry, timeLimit),
+                injector,
+                records,
+                timeLimit,
+                recoveryTime,
+                announce);
     }
 
     /**
@@ -238,7 +245,7 @@ public final class FaultProcess {
                 case "inject" -> injector.inject(number(value));
                 case "heal" ->
                     (value == null ? active.latest() : active.find(number(value)))
-                            .map(window -> healer.heal(window, ending))
+                            .map(this::heal)
                             .orElse("nothing to heal");
                 case LoadRecord.RESUME -> said(awaitRecovery());
                 case "recover" -> recover();
@@ -252,6 +259,14 @@ public final class FaultProcess {
         stepBeganInGradual = false;
         records.saveAfterStep(ending);
         return Completion.ok(said);
+    }
+
+    private String heal(FaultWindow window) {
+        String said = healer.heal(window, ending);
+        if (!ending) {
+            injector.healed(window.planned);
+        }
+        return said;
     }
 
     private static int number(@Nullable Object value) {
@@ -270,7 +285,7 @@ public final class FaultProcess {
     private Recovery awaitRecovery() {
         ending = true;
         disarm();
-        if (!pace.optionalTriggers()) {
+        if (!pace.optionalTriggers() || !pace.traps()) {
             triggers.failures().forEach(records::fail);
         }
         Long healedAt = records.windows().stream()

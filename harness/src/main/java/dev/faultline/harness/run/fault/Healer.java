@@ -130,6 +130,10 @@ final class Healer {
         if (injection != null) {
             restarted.addAll(injection.alsoRestarted());
         }
+        if (rapid && Restarts.isCrash(window.fault)) {
+            window.fault.restarted().forEach(node -> active.starting.put(node, 0));
+            restarted.removeAll(window.fault.restarted());
+        }
         watch.restarted(restarted, "after " + window.planned.name());
         if (window.fault.addsNodes()) {
             watch.rewired();

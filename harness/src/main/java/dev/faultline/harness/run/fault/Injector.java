@@ -76,6 +76,11 @@ final class Injector {
         }
     }
 
+    /** Waits for what the next fault needs after this one was healed. */
+    void healed(PlanEntry entry) {
+        pacer.afterHeal(entry, loadEnd - endMargin());
+    }
+
     /** Notes that the load goes on until this time if a fault needs it. */
     void extend(Duration end) {
         loadEnd = end.toNanos();
@@ -132,9 +137,8 @@ final class Injector {
         return begin(placed.get(), fault, leaders, null);
     }
 
-    /** A restart shows what is wrong on a node's disk only if the node has first caught up in memory. */
     private String injectFinal(Scheduled restart) {
-        if (!pacer.awaitRecovery(loadEnd - 2 * endMargin())) {
+        if (!pacer.awaitFinalRestart()) {
             return restart.name() + " left out: the cluster has not recovered";
         }
         inspectBefore(restart, clock.now());

@@ -13,7 +13,6 @@ import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the requested faults for which the plan ran out of time, one of each, and keeps the load going for them up to
- * twice the time limit. It has state, and runs on the scheduler's thread.
+ * twice the time limit, and the recovery time for each final restart. It has state, and runs on the scheduler's thread.
  */
 public final class LoadExtension {
+    /** How the name of a missing final restart begins. */
+    public static final String FINAL_RESTART = "the final restart of ";
+
     private final FaultPlan plan;
     private final Injector injector;
     private final FaultRecords records;
@@ -57,11 +59,16 @@ public final class LoadExtension {
             Injector injector,
             FaultRecords records,
             Duration timeLimit,
+            Duration recoveryTime,
             Consumer<List<String>> announce) {
         this.plan = plan;
         this.injector = injector;
         this.records = records;
-        this.end = timeLimit.multipliedBy(2);
+        this.end = timeLimit
+                .multipliedBy(2)
+                .plus(recoveryTime
+                        .plus(plan.gap())
+                        .multipliedBy(plan.faults().stream().filter(isFinal).count()));
         this.announce = announce;
         this.timeLimit = timeLimit;
         this.isFinal = isFinal;
@@ -78,7 +85,7 @@ public final class LoadExtension {
         plan.faults().stream()
                 .filter(isFinal)
                 .forEach(entry -> requested.put(
-                        "the final restart of "
+                        FINAL_RESTART
                                 + String.join(" ", ((Scheduled) entry).fault().targets()),
                         List.of(entry.number())));
     }
@@ -132,9 +139,10 @@ public final class LoadExtension {
                 injector.extend(end);
                 wanted.entries().forEach(entry -> tried.add(entry.number()));
                 Generator steps = Interleaving.of(wanted, injector::untilHeal, end, Duration.ZERO);
-                Duration early = isFinal.test(wanted.first()) ? timeLimit.minusNanos(context.now()) : Duration.ZERO;
-                return then(sleep(Collections.max(List.of(plan.gap(), early))), steps, operations())
-                        .next(context);
+                Duration before = isFinal.test(wanted.first())
+                        ? Duration.ofNanos(Math.max(0, timeLimit.toNanos() - context.now()))
+                        : plan.gap();
+                return then(sleep(before), steps, operations()).next(context);
             }
         }
         // The load goes on for one more gap, in which the recovery from the last fault can be measured.

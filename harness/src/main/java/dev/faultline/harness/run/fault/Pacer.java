@@ -1,8 +1,12 @@
 package dev.faultline.harness.run.fault;
 
+import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Pace;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.time.Await;
@@ -11,6 +15,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Knows which nodes are hit, and with {@code --rapid} decides how long a random fault waits. A node counts as hit from its fault
@@ -19,9 +24,14 @@ import java.util.function.BooleanSupplier;
 final class Pacer {
     private static final Duration PACE = Duration.ofMillis(50);
 
+    private static final int STARTS_MAX = 5;
+
     private final RunClock clock;
     private final Pace pace;
-    private final Duration gap;
+    private final FaultPlan plan;
+    private final Duration recoveryTime;
+    private final Watch watch;
+    private boolean stuck;
     private final ActiveFaults active;
     private final RecoveryWatch recovery;
     private final BooleanSupplier interrupted;
@@ -30,20 +40,20 @@ final class Pacer {
     Pacer(
             RunClock clock,
             Pace pace,
-            Duration gap,
+            FaultPlan plan,
+            Duration recoveryTime,
+            Watch watch,
             ActiveFaults active,
             RecoveryWatch recovery,
             BooleanSupplier interrupted) {
         this.clock = clock;
         this.pace = pace;
-        this.gap = gap;
+        this.plan = plan;
+        this.recoveryTime = recoveryTime;
+        this.watch = watch;
         this.active = active;
         this.recovery = recovery;
         this.interrupted = interrupted;
-    }
-
-    boolean isRapid() {
-        return pace.rapid();
     }
 
     /** Whether the test's targets allow this fault besides the nodes that are hit. Any thread may call it. */
@@ -54,7 +64,7 @@ final class Pacer {
 
     /** The same for a random fault, which was drawn from the targets and so is always allowed in a healthy cluster. */
     boolean allowsRandom(Fault fault) {
-        return !pace.rapid() || hit().isEmpty() || allows(fault);
+        return !(pace.rapid() || pace.traps()) || hit().isEmpty() || allows(fault);
     }
 
     private Set<String> hit() {
@@ -78,6 +88,7 @@ final class Pacer {
         if (!isRecovering()) {
             return true;
         }
+        startExited();
         boolean robust = next.ofKind().processEffect() == ProcessEffect.KILLED
                 || next.ofKind().blocksLinks();
         if (robust && next.seed().fork("at once").dice().below(2) == 0) {
@@ -86,18 +97,69 @@ final class Pacer {
         if (!active.isEmpty()) {
             return robust;
         }
-        boolean limited = !pace.mayHit().test(Set.copyOf(clock.field().cluster().names()));
-        if (!(robust && !limited ? awaitAnswers(deadline) : awaitRecovery(deadline))) {
-            return false;
-        }
-        long end = clock.now() + gap.toNanos();
-        Await.until(clock.field().clock(), gap, PACE, () -> clock.now() >= end || interrupted.getAsBoolean());
+        return (robust && !isLimited() ? awaitAnswers(deadline) : awaitRecovery(deadline)) && awaitGap();
+    }
+
+    private boolean isLimited() {
+        return !pace.mayHit().test(Set.copyOf(clock.field().cluster().names()));
+    }
+
+    private boolean awaitGap() {
+        long end = clock.now() + plan.gap().toNanos();
+        Await.until(clock.field().clock(), plan.gap(), PACE, () -> clock.now() >= end || interrupted.getAsBoolean());
         return !interrupted.getAsBoolean();
     }
 
+    /** A trap may be waiting until no node is hit, so somebody must see the recovery. In a rapid run, the next random fault does. */
+    void afterHeal(PlanEntry healed, long deadline) {
+        boolean randomFollows = pace.rapid()
+                && healed instanceof Planned
+                && healed.number() < plan.faults().size()
+                && plan.faults().get(healed.number()) instanceof Planned;
+        if (pace.traps() && isLimited() && !randomFollows) {
+            boolean unused = awaitRecovery(deadline);
+        }
+    }
+
+    /** A restart shows what is wrong on a node's disk only if the node has first caught up in memory. */
+    boolean awaitFinalRestart() {
+        stuck = stuck || !awaitRecovery(clock.now() + recoveryTime.toNanos());
+        return !stuck && awaitGap();
+    }
+
     /** Returns false if the cluster had not recovered when the wait had to end. */
-    boolean awaitRecovery(long deadline) {
-        return active.isEmpty() && recovery.await(left(deadline), interrupted);
+    private boolean awaitRecovery(long deadline) {
+        boolean recovered = active.isEmpty()
+                && recovery.await(left(deadline), () -> {
+                    startExited();
+                    return interrupted.getAsBoolean();
+                });
+        if (recovered) {
+            settle(Set.copyOf(active.starting.keySet()));
+        }
+        return recovered;
+    }
+
+    /** A node may exit at first because another one is not up yet. A heal that waits for the answer starts it again too. */
+    private void startExited() {
+        Field field = clock.field();
+        active.starting.forEach((name, starts) -> {
+            Node node = field.cluster().node(name);
+            if (field.system().process(node).isEmpty()) {
+                if (starts < STARTS_MAX) {
+                    active.starting.put(name, starts + 1);
+                    field.system().start(node, field.cluster(), field.options(), false);
+                } else {
+                    settle(Set.of(name));
+                }
+            }
+        });
+    }
+
+    /** From now on it is an incident if these nodes exit. */
+    private void settle(Set<String> nodes) {
+        watch.restarted(nodes, "after a crash");
+        active.starting.keySet().removeAll(nodes);
     }
 
     private boolean awaitAnswers(long deadline) {
@@ -107,8 +169,12 @@ final class Pacer {
         Await.until(field.clock(), left(deadline), PACE, () -> {
             silent.removeIf(node -> !interrupted.getAsBoolean()
                     && field.system().ready(field.cluster().node(node)));
+            startExited();
             return silent.isEmpty() || interrupted.getAsBoolean();
         });
+        settle(active.starting.keySet().stream()
+                .filter(node -> !silent.contains(node))
+                .collect(Collectors.toSet()));
         return silent.isEmpty();
     }
 

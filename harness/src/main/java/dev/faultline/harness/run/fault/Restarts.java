@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tells a node that cannot start after a kill or a power loss from one that is only slow. While the run waits for its final recovery,
@@ -34,6 +36,10 @@ final class Restarts {
     /** The last crash of each node whose data and configuration no other fault may have spoiled. */
     private final Map<String, FaultWindow> crashes = new TreeMap<>();
 
+    /** The nodes that may rightly refuse to start. Other nodes may then exit because they miss them. */
+    private final Set<String> damaged = new TreeSet<>();
+
+    private final Map<String, Long> lastExits = new TreeMap<>();
     private final Map<String, Integer> exits = new TreeMap<>();
     private final Map<String, List<String>> logs = new TreeMap<>();
 
@@ -45,7 +51,8 @@ final class Restarts {
                     .forEach(window -> window.fault.restarted().forEach(node -> crashes.put(node, window)));
             windows.stream()
                     .filter(window -> !isCrash(window.fault) && mayDamage(window.fault))
-                    .forEach(window -> crashes.keySet().removeAll(window.fault.targets()));
+                    .forEach(window -> damaged.addAll(window.fault.targets()));
+            crashes.keySet().removeAll(damaged);
         }
     }
 
@@ -73,6 +80,7 @@ final class Restarts {
                     && field.system().process(node).isEmpty()
                     && NodeLogs.hasEnded(field.system(), field.cluster(), node)) {
                 exits.merge(node.name(), 1, Integer::sum);
+                lastExits.put(node.name(), field.clock().nanos());
                 logs.put(node.name(), NodeLogs.last(field.system(), field.cluster(), node, Failure.LINES));
                 field.system().start(node, field.cluster(), field.options(), false);
             }
@@ -82,9 +90,17 @@ final class Restarts {
     /** The nodes that kept exiting for this long, and still do not answer. */
     FailedStarts failed(Duration waited) {
         List<Failure> failed = new ArrayList<>();
+        if (field.cluster().nodes().stream()
+                .anyMatch(
+                        node -> damaged.contains(node.name()) && !field.system().ready(node))) {
+            return new FailedStarts(failed);
+        }
+        long lately = field.clock().nanos() - waited.toNanos() / EXITS_MIN;
         exits.forEach((node, count) -> {
             FaultWindow crash = requireNonNull(crashes.get(node));
-            if (count >= EXITS_MIN && !field.system().ready(field.cluster().node(node))) {
+            if (count >= EXITS_MIN
+                    && lastExits.getOrDefault(node, 0L) >= lately
+                    && !field.system().ready(field.cluster().node(node))) {
                 failed.add(new Failure(
                         node,
                         crash.planned.name() + " (" + crash.fault.description() + ")",

@@ -13,6 +13,7 @@ import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.resolve.Allowed;
+import dev.faultline.harness.run.internal.resolve.TimingOptions;
 import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -97,11 +98,12 @@ public record Guarantees(
         Scope.Reach reach = provider.hasCapability(Capability.VIRTUAL_TIME)
                         && faults.stream().noneMatch(word -> word.startsWith(TRAP))
                 ? new Scope.Reach(false, List.of(), false, Map.of())
-                : reach(trial, provider, leftOut);
+                : reach(system, trial, provider, leftOut);
         return new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
     }
 
-    private Scope.Reach reach(TestBuilder trial, ProviderSource provider, List<String> leftOut) {
+    private Scope.Reach reach(
+            SystemUnderTest system, TestBuilder trial, ProviderSource provider, List<String> leftOut) {
         Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), Scope.Reach::word);
         Set<TrapEffect> effects = EnumSet.noneOf(TrapEffect.class);
         for (String word : faults.isEmpty() ? List.of(DEFAULT) : faults) {
@@ -122,7 +124,8 @@ public record Guarantees(
         if (firstStart && effects.stream().noneMatch(TrapEffect::crashes)) {
             effects.add(TrapEffect.KILL);
         }
-        Optional<String> obstacle = effects.isEmpty() ? Optional.empty() : obstacleToTraps(trial, provider, firstStart);
+        Optional<String> obstacle =
+                effects.isEmpty() ? Optional.empty() : obstacleToTraps(system, trial, provider, firstStart);
         if (obstacle.isPresent()) {
             if (faults.stream().anyMatch(word -> word.startsWith(TRAP))) {
                 throw new IllegalArgumentException("--faults: " + obstacle.get());
@@ -139,10 +142,13 @@ public record Guarantees(
         return new Scope.Reach(true, List.copyOf(effects), firstStart, variables);
     }
 
-    private static Optional<String> obstacleToTraps(TestBuilder trial, ProviderSource provider, boolean firstStart) {
-        if (provider.hasCapability(Capability.VIRTUAL_TIME)
-                || (firstStart && !provider.hasCapability(Capability.LOCAL_CONTAINERS))) {
-            return Optional.of("provider " + provider.name() + " cannot set such traps; use provider docker");
+    private static Optional<String> obstacleToTraps(
+            SystemUnderTest system, TestBuilder trial, ProviderSource provider, boolean firstStart) {
+        if (provider.hasCapability(Capability.VIRTUAL_TIME)) {
+            return Optional.of("traps need provider docker or kubernetes, not " + provider.name());
+        }
+        if (firstStart && !TimingOptions.allowsFirstStart(system, provider::hasCapability)) {
+            return Optional.of(FIRST_START + " needs a system from a Compose file, on provider docker");
         }
         try {
             FaultKind unused = kind("disk", trial);

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record HuntPage(Path folder) {
     private static final String WRAPS = "overflow-wrap:anywhere";
-    private static final String TERMS = "A hunt runs many short tests, called rounds. A round is conclusive if it found"
-            + " a violation, or if it was valid and some operations succeeded. A round's style is the way in which it"
+    private static final String TERMS = "A hunt runs many short tests, called rounds. A round is conclusive if some"
+            + " operations succeeded and its workload's checker came to a result. A round's style is the way in which it"
             + " injects faults. A fault is proved if Faultline measured that it took effect.";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH.mm.ss", Locale.ROOT).withZone(ZoneOffset.UTC);

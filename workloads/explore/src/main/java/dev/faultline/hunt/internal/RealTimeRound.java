@@ -1,7 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.run.internal.resolve.TimingOptions;
+import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -9,7 +9,6 @@ import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +18,7 @@ record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
         List<String> traps = switch (style) {
             case CRASH_POINTS -> choice.atPoints(dice);
             case AGED ->
-                scope.reach().traps().isEmpty() || lessons.keepsCrashing(Style.CRASH_POINTS)
+                Style.CRASH_POINTS.weight(scope) == 0 || lessons.keepsCrashing(Style.CRASH_POINTS)
                         ? List.of()
                         : choice.atPoints(dice);
             case TRIGGERS -> choice.onEvents(dice);
@@ -36,7 +35,9 @@ record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
                 .with(Setting.TARGETS, mix.targets())
                 .with(Setting.RAPID, true)
                 .with(Setting.TRAP, traps)
-                .with(Setting.FINAL_RESTART, disks);
+                .with(
+                        Setting.FINAL_RESTART,
+                        disks && !scope.hittable(load.get(Setting.NODES)).isEmpty());
         return style != Style.AGED
                 ? settings
                 : settings.with(Setting.FIRST_FAULT, lessons.age())
@@ -51,18 +52,28 @@ record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
                 .toList();
         List<String> names = NodeNames.of(nodes);
         Topology topology = scope.system().topology(names);
-        Predicate<Set<String>> mayHit = TimingOptions.pace(
-                        TestSettings.DEFAULTS.with(Setting.TARGETS, scope.targets()), scope.system(), nodes)
-                .mayHit();
-        List<String> withData = names.stream()
+        List<String> order = dice.shuffled(names).stream()
                 .filter(node ->
-                        topology.groupOf(node).map(Topology.Group::hasData).orElse(true) && mayHit.test(Set.of(node)))
+                        topology.groupOf(node).map(Topology.Group::hasData).orElse(true))
                 .toList();
-        String victim = withData.isEmpty() ? "" : "@" + dice.oneOf(withData);
         return words.stream()
                 .map(word -> Stream.of(word.split("\\+", -1))
-                        .map(part -> lasting.contains(part) ? part + victim : part)
+                        .map(part -> lasting.contains(part) ? aimed(part, order, topology, names) : part)
                         .collect(Collectors.joining("+")))
                 .toList();
+    }
+
+    /** The fault at the first of these nodes that its own target, or else the hunt's targets, allow. */
+    private String aimed(String word, List<String> order, Topology topology, List<String> names) {
+        String[] parts = word.split("@", 2);
+        List<Aim> aims = (parts.length == 2 ? List.of(parts[1]) : scope.targets())
+                .stream()
+                        .flatMap(target -> Aim.named("--faults", target, topology, names).stream())
+                        .toList();
+        return order.stream()
+                .filter(node -> aims.stream().anyMatch(aim -> aim.admits(Set.of(node))))
+                .findFirst()
+                .map(node -> parts[0] + "@" + node)
+                .orElse(word);
     }
 }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspicious whether a node crashed by itself, the cluster did not recover, or its final reads failed, differed
  *     or were incomplete
  * @param run the run's directory; null if it was not kept
+ * @param undecided whether the workload's own checker came to no result
  * @param symptoms what is wrong with an invalid round, in words that other rounds share
  */
 public record RoundResult(
@@ -52,6 +53,7 @@ public record RoundResult(
         String command,
         @Nullable String run,
         List<String> symptoms,
+        boolean undecided,
         @JsonIgnore Observed observed) {
     public RoundResult {
         // Files of release 0.3 have neither.
@@ -106,6 +108,9 @@ public record RoundResult(
                 outcome.command(),
                 null,
                 symptoms,
+                verdict.findings().stream()
+                        .limit(1)
+                        .anyMatch(found -> found.verdict().equals("unknown")),
                 checked && scope.reach().realTime() ? Observed.in(folder, faults) : Observed.NOTHING);
     }
 
@@ -150,7 +155,7 @@ public record RoundResult(
     }
 
     boolean isConclusive() {
-        return violated() || (verdict.equals("valid") && ok > 0);
+        return ok > 0 && (verdict.equals("valid") || (violated() && !undecided));
     }
 
     /** Whether the round has no verdict, as when the system did not start. */
@@ -180,6 +185,7 @@ public record RoundResult(
                 command,
                 folder == null ? null : folder.toString(),
                 symptoms,
+                undecided,
                 observed);
     }
 }

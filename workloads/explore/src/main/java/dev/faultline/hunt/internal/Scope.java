@@ -4,6 +4,9 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.resolve.TimingOptions;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.util.Collections;
@@ -74,6 +77,11 @@ public record Scope(
                 .toList();
     }
 
+    /** The nodes that a trap or a final restart may hit in a cluster of this size. */
+    List<String> hittable(int nodes) {
+        return TimingOptions.hittable(TestSettings.DEFAULTS.with(Setting.TARGETS, targets), system, nodes);
+    }
+
     /** The kill that the system claims to tolerate, if any. */
     Optional<AllowedFault> kill() {
         return faults.stream()
@@ -111,7 +119,7 @@ public record Scope(
     public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
         /** Whether its damage stays after the heal, so that several such faults could ruin a majority. */
         boolean lasts() {
-            return word.matches("disk:(flip|truncate|lie)");
+            return word.matches("disk:(flip|truncate|lie)(@.*)?");
         }
 
         /** Whether a fault that a run recorded with this kind and shape is one of these. */

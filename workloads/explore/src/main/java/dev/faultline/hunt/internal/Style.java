@@ -47,9 +47,14 @@ enum Style {
         int kinds = faults(scope).size();
         boolean realTime = scope.reach().realTime();
         return switch (this) {
-            case CRASH_POINTS -> scope.reach().traps().isEmpty() ? 0 : weight;
+            case CRASH_POINTS -> scope.reach().traps().isEmpty() || !mayHitAny(scope) ? 0 : weight;
             case TRIGGERS ->
-                realTime && scope.kill().isPresent() && !scope.system().logs().isEmpty() ? weight : 0;
+                realTime
+                                && mayHitAny(scope)
+                                && scope.kill().isPresent()
+                                && !scope.system().logs().isEmpty()
+                        ? weight
+                        : 0;
             case AGED -> realTime && kinds > 0 ? weight : 0;
             case GUIDED -> !realTime && kinds > 0 ? weight : 0;
             case NO_FAULTS -> oneNode ? NO_FAULTS_ON_ONE_NODE : weight;
@@ -57,6 +62,10 @@ enum Style {
             case OVERLAP -> oneNode || kinds < 2 ? 0 : weight;
             default -> kinds == 0 ? 0 : weight;
         };
+    }
+
+    private static boolean mayHitAny(Scope scope) {
+        return !scope.hittable(scope.nodeCounts().get(0)).isEmpty();
     }
 
     /** The allowed faults that are characteristic of this style. */

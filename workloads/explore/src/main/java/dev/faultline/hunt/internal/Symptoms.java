@@ -1,11 +1,12 @@
 package dev.faultline.hunt.internal;
 
+import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.shrink.Harm;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,9 +16,8 @@ public final class Symptoms {
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
     private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
 
-    /** These checkers quote a node's log after this text, and only the quotation tells their findings apart. */
-    private static final Map<String, String> QUOTING =
-            Map.of("logs", " logged: ", FailedStartRule.NAME, "its log says: ");
+    /** These checkers quote the log of a node that has ended. */
+    private static final Set<String> QUOTING = Set.of("logs", FailedStartRule.NAME);
 
     private Symptoms() {}
 
@@ -31,24 +31,20 @@ public final class Symptoms {
     }
 
     private static Stream<String> of(Found found) {
-        String quoting = QUOTING.get(found.checker());
-        int at = quoting == null ? -1 : found.sentence().indexOf(quoting);
-        Stream<String> words = quoting == null || at < 0
-                ? Harm.of(found).words().stream().sorted()
-                : Stream.of(folded(found.sentence().substring(at + quoting.length())));
+        Stream<String> words = found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
+                ? messages.stream().map(message -> folded(String.valueOf(message)))
+                : Harm.of(found).words().stream().sorted();
         List<String> named = words.map(word -> found.checker() + ": " + word).toList();
         return named.isEmpty() ? Stream.of(found.checker()) : named.stream();
     }
 
     private static String folded(String line) {
-        String text = NUMBERS.matcher(VARYING.matcher(line.replaceFirst(" \\(and \\d+ more lines\\)$", ""))
-                        .replaceAll("#"))
-                .replaceAll("#");
+        String text = NUMBERS.matcher(VARYING.matcher(line).replaceAll("#")).replaceAll("#");
         return text.substring(0, Math.min(text.length(), CHARS_MAX)).strip();
     }
 
     /** Whether it is about a node that has ended, which explains why the cluster did not recover. */
     static boolean isDeadNode(String symptom) {
-        return QUOTING.containsKey(symptom.split(":", 2)[0]);
+        return QUOTING.contains(symptom.split(":", 2)[0]);
     }
 }

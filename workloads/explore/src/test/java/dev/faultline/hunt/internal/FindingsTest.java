@@ -38,6 +38,7 @@ class FindingsTest {
                 "run",
                 "kept",
                 List.of(symptoms),
+                false,
                 Observed.NOTHING);
         return new Findings.Violation(
                 result, new TestBuilder(new SingleLeader(), new Register()).build(new Seed(1)), Map.of());
@@ -54,15 +55,16 @@ class FindingsTest {
     }
 
     @Test
-    void log_lines_that_differ_only_in_numbers_and_nodes_are_one_symptom() {
+    void log_lines_that_differ_only_in_numbers_are_one_symptom() {
         List<String> first = symptoms(invalid(
-                "logs",
-                "n1/etcd.log logged: 2026-01-02T10:11:12Z panic: tocommit(17) of 8e9e05c5 (and 3 more lines)",
-                Map.of()));
+                "logs", "", Map.of("messages", List.of("2026-01-02T10:11:12Z panic: tocommit(17) of 8e9e05c5"))));
         assertThat(symptoms(invalid(
-                        "logs", "n3/etcd.log logged: 2026-11-22T01:02:03Z panic: tocommit(5) of a1b2c3d4", Map.of())))
+                        "logs",
+                        "",
+                        Map.of("messages", List.of("2026-11-22T01:02:03Z panic: tocommit(5) of a1b2c3d4")))))
                 .isEqualTo(first);
-        assertThat(symptoms(invalid("logs", "n3/etcd.log logged: 2026-11-22T01:02:03Z panic: page is freed", Map.of())))
+        assertThat(symptoms(
+                        invalid("logs", "", Map.of("messages", List.of("2026-11-22T01:02:03Z panic: page is freed")))))
                 .isNotEqualTo(first);
     }
 

@@ -42,6 +42,7 @@ final class Hunts {
                 "run",
                 null,
                 List.of(),
+                false,
                 Observed.NOTHING);
     }
 
@@ -62,6 +63,7 @@ final class Hunts {
                 "run",
                 null,
                 List.of(),
+                false,
                 Observed.NOTHING);
     }
 }

@@ -6,7 +6,10 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.system.KillsAllProcesses;
+import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,7 +47,14 @@ final class TrapInjection implements Injection {
 
     /** The process cannot exit until its held calls have returned. */
     private void crash() {
+        List<SystemUnderTest.Process> others = field.system() instanceof Pausable system
+                        && !(system instanceof KillsAllProcesses)
+                        && !(field.cluster() instanceof ManagedProcesses)
+                ? system.others(node, victim)
+                : List.of();
         revival.signal(node, victim, "-KILL");
+        // The call may be another process's, which must not see an error and clean up. It may have exited already.
+        others.forEach(other -> node.shell().exec("kill", "-KILL", Long.toString(other.pid())));
         switch (trap.effect()) {
             case KILL -> disk.command("release", "killed");
             case TORN -> loss = Loss.parse(disk.command("lose", "torn", Integer.toString(trap.seed())));

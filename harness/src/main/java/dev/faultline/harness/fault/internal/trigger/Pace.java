@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  * @param rapid whether a fault may come before the cluster has recovered from the last one
  * @param firstFault no random fault comes before this time
  * @param finalRestart whether the plan's entries at the time limit are restarts for which the load goes on
+ * @param traps whether the command line has set traps
  * @param optionalTriggers whether a trigger that never fires leaves the verdict as it is
  * @param mayHit whether {@code --targets} allows these nodes to be hit at the same time
  */
@@ -19,10 +20,11 @@ public record Pace(
         boolean rapid,
         Duration firstFault,
         boolean finalRestart,
+        boolean traps,
         boolean optionalTriggers,
         Predicate<Set<String>> mayHit) {
     /** The pace of a run that sets none of this. */
-    public static final Pace USUAL = new Pace(false, Duration.ZERO, false, false, nodes -> true);
+    public static final Pace USUAL = new Pace(false, Duration.ZERO, false, false, false, nodes -> true);
 
     /** Whether this entry is one of the final restarts. */
     public boolean isFinal(PlanEntry entry, Duration timeLimit) {

@@ -1,7 +1,6 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
@@ -16,14 +15,12 @@ import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,10 +33,16 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
     private final Field field;
     private final TrapWatcher watcher;
     private final Map<Integer, Scheduled> waiting = new TreeMap<>();
-    private final Deque<Scheduled> due = new ArrayDeque<>();
-    private final List<Trap> sprung = new ArrayList<>();
+    private final List<Trap> sprung = new CopyOnWriteArrayList<>();
+    private final BiConsumer<String, String> done;
+    private final List<String> errors = new CopyOnWriteArrayList<>();
 
-    FirstStartTraps(Field field, FaultPlan plan) {
+    /** Held while a fault is injected and healed, so that nobody else restarts its node. */
+    private final Object injecting = new Object();
+
+    /** @param done receives each fault's name and what it did, on another thread */
+    FirstStartTraps(Field field, FaultPlan plan, BiConsumer<String, String> done) {
+        this.done = done;
         // The other nodes may not be up yet, so a restarted node need not answer.
         this.field = field.among(new OtherFaults() {
             @Override
@@ -90,40 +93,30 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
         return armed;
     }
 
-    /** A call without a server is part of the harness's own set-up. */
+    /** The fault is injected on this thread, because the run's own thread may be waiting for the node whose call is held. */
     @Override
     public boolean takes(int number, FileCall held) {
         Node node = field.cluster().node(held.node().orElseThrow());
-        if (field.system().process(node).isEmpty() || !watcher.claim(node, number)) {
-            return false;
-        }
-        synchronized (this) {
-            Scheduled entry = waiting.remove(number);
+        synchronized (injecting) {
+            if (field.system().process(node).isEmpty() || !watcher.claim(node, number)) {
+                return false;
+            }
+            Scheduled entry = take(number);
             if (entry != null) {
-                due.add(new Scheduled(number, ((Trap) entry.fault()).at(held), Duration.ZERO, entry.hold()));
+                inject(entry, ((Trap) entry.fault()).at(held));
             }
             return entry != null;
         }
     }
 
-    /** Whether a call is held. */
-    synchronized boolean isDue() {
-        return !due.isEmpty();
+    private synchronized @Nullable Scheduled take(int number) {
+        return waiting.remove(number);
     }
 
-    private synchronized @Nullable Scheduled next() {
-        return due.poll();
-    }
-
-    /**
-     * Injects and heals the faults whose calls are held.
-     *
-     * @param done receives each fault's name and what it did
-     * @throws IllegalStateException if a fault did not take effect
-     */
-    void inject(BiConsumer<String, String> done) {
-        for (Scheduled entry = next(); entry != null; entry = next()) {
-            Injection injection = field.inject(entry.fault());
+    private void inject(Scheduled entry, Trap trap) {
+        sprung.add(trap);
+        try {
+            Injection injection = field.inject(trap);
             long end = field.clock().nanos() + entry.hold().toNanos();
             Await.until(
                     field.clock(),
@@ -131,26 +124,33 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
                     Duration.ofMillis(10),
                     () -> field.clock().nanos() >= end);
             injection.observe();
-            Evidence evidence = injection.evidence();
             try {
                 injection.heal();
-                evidence = injection.evidence();
             } catch (IllegalStateException e) {
-                LOG.info("{}: the node did not start again", entry.name(), e); // The wait for the system reports that.
+                LOG.info("{}: the node did not start again", entry.name(), e); // The wait for the system sees that.
             }
-            if (!evidence.proved()) {
-                throw new IllegalStateException(entry.name() + " did not take effect: " + evidence.summary());
+            if (injection.evidence().proved()) {
+                done.accept(entry.name(), "in the first start, " + trap.description());
+            } else {
+                errors.add(
+                        entry.name() + " has no proof: " + injection.evidence().summary());
             }
-            sprung.add((Trap) entry.fault());
-            done.accept(entry.name(), "in the first start, " + entry.fault().description());
+        } catch (RuntimeException e) {
+            LOG.error("{} could not be injected", entry.name(), e);
+            errors.add(entry.name() + " could not be injected: " + e.getMessage());
         }
     }
 
-    /** The last trap that crashed a node, unless another one made a call fail, after which a system may refuse to start. */
-    Optional<Trap> crash() {
-        return sprung.stream().allMatch(trap -> trap.effect().crashes())
-                ? sprung.stream().reduce((first, last) -> last)
-                : Optional.empty();
+    /** The faults so far. It waits for one that is being injected. */
+    List<Trap> sprung() {
+        synchronized (injecting) {
+            return List.copyOf(sprung);
+        }
+    }
+
+    /** One sentence for each fault that did not take effect. */
+    List<String> errors() {
+        return List.copyOf(errors);
     }
 
     /** One sentence for each trap that has not sprung. */
@@ -162,12 +162,10 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
                 .toList();
     }
 
-    /** A call that was taken after the system had come up goes on. */
+    /** No trap springs after this. */
     @Override
     public synchronized void close() {
         watcher.close();
-        due.forEach(entry ->
-                watcher.release(field.cluster().node(entry.fault().targets().first())));
         waiting.clear();
     }
 }

@@ -68,6 +68,10 @@ final class LoadEnd {
 
     private void announce(List<String> missing) {
         Duration limit = test.shape().timeLimit();
+        if (missing.stream().allMatch(word -> word.startsWith(LoadExtension.FINAL_RESTART))) {
+            progress.step("extended", "the load goes on for the final restart", limit.toMillis());
+            return;
+        }
         progress.step("extended", "the time limit is reached before " + String.join(", ", missing), limit.toMillis());
         progress.note("the load goes on for the missing faults, for at most " + Amounts.plain(limit.toMillis() / 1000.0)
                 + " s more");

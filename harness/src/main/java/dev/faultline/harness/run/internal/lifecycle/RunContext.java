@@ -12,6 +12,7 @@ import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What the stages and the participants of one run share. */
 public final class RunContext {
@@ -27,7 +28,7 @@ public final class RunContext {
     RunFolder logs;
 
     /** What the traps of the first start did, one sentence each. */
-    final List<String> firstStartFaults = new ArrayList<>();
+    final List<String> firstStartFaults = new CopyOnWriteArrayList<>();
 
     /** What did not go as planned before the load, one sentence each. */
     final List<String> earlyIncidents = new ArrayList<>();

@@ -10,14 +10,9 @@ import dev.faultline.harness.fault.disk.NodeDisk;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.option.internal.ExtendLoad;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
-import dev.faultline.harness.store.internal.FailedStarts;
-import dev.faultline.harness.system.NodeLogs;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +40,7 @@ public record StartStage(RunContext run, List<Participant> participants) {
                         node -> DiskHelper.of(cluster, node).ifPresent(disk -> disk.command("strict")));
             }
         }
-        if (!comesUp(field, began)) {
+        if (!new FirstStart(run, field).comesUp()) {
             return;
         }
         participants.forEach(each -> each.afterStart(field));
@@ -67,57 +62,6 @@ public record StartStage(RunContext run, List<Participant> participants) {
         return entry instanceof Scheduled scheduled
                 && scheduled.fault() instanceof Trap trap
                 && trap.effect() == TrapEffect.LOSE_STRICT;
-    }
-
-    /** Returns false if the run ends without any load. */
-    private boolean comesUp(Field field, long began) {
-        Test test = run.test;
-        Cluster cluster = field.cluster();
-        try (FirstStartTraps traps = new FirstStartTraps(field, test.plan())) {
-            traps.arm();
-            try {
-                cluster.each(cluster.nodes(), node -> test.system().start(node, cluster, test.options(), true));
-            } catch (IllegalStateException e) {
-                if (!run.isStopped()) {
-                    throw e;
-                }
-                LOG.info("the run was stopped before all nodes were started", e);
-                return false;
-            }
-            Optional<String> failure;
-            do {
-                traps.inject((name, sentence) -> {
-                    run.firstStartFaults.add(name + ": " + sentence);
-                    run.progress.step(name, run.names(cluster).in(sentence) + "  proved", run.millisSince(began));
-                });
-                failure = new StartupWait(field, run.folder, run.progress::note)
-                        .failure(() -> run.isStopped() || traps.isDue());
-            } while (traps.isDue() && !run.isStopped());
-            if (failure.isPresent()) {
-                String reason = failure.get();
-                reportFailedStart(
-                        field,
-                        traps.crash().orElseThrow(() -> new IllegalStateException(reason + latencyHint())),
-                        reason);
-                return false;
-            }
-            if (ExtendLoad.isOn(test.options().all())) {
-                run.earlyIncidents.addAll(traps.failures());
-            }
-            return true;
-        }
-    }
-
-    /** A crash in the first start has left the system unable to start, which is a finding and no error of the run. */
-    private void reportFailedStart(Field field, Trap crash, String reason) {
-        Node node = field.cluster().node(crash.targets().first());
-        new FailedStarts(List.of(new FailedStarts.Failure(
-                        node.name(),
-                        "a crash in its first start (" + crash.description() + ")",
-                        reason.lines().findFirst().orElse("").replaceFirst("; the last lines of .*", ""),
-                        NodeLogs.last(field.system(), field.cluster(), node, FailedStarts.Failure.LINES))))
-                .write(run.folder);
-        run.stop();
     }
 
     private void checkClient(Node node) {
@@ -147,11 +91,5 @@ public record StartStage(RunContext run, List<Participant> participants) {
         } catch (Exception e) {
             LOG.info("the first call to {} failed", node, e); // The run itself will show what that means.
         }
-    }
-
-    /** An election may never finish on a slow network, so the message reminds the user of the option. */
-    private String latencyHint() {
-        Duration latency = run.test.latency();
-        return latency == null ? "" : " (--latency: messages between nodes take " + latency.toMillis() + " ms)";
     }
 }

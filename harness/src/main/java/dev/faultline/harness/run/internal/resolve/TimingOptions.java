@@ -17,6 +17,7 @@ import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.KeepsLog;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
@@ -39,7 +40,8 @@ public final class TimingOptions {
                 settings.get(Setting.RAPID),
                 settings.find(Setting.FIRST_FAULT).orElse(Duration.ZERO),
                 settings.get(Setting.FINAL_RESTART),
-                !settings.isDefault(Setting.TRAP) && !ExtendLoad.isOn(settings.get(Setting.OPTIONS)),
+                !settings.isDefault(Setting.TRAP),
+                !ExtendLoad.isOn(settings.get(Setting.OPTIONS)),
                 mayHit(settings, system, NodeNames.of(nodes)));
     }
 
@@ -52,6 +54,19 @@ public final class TimingOptions {
                 .flatMap(word -> Aim.named(Setting.TARGETS.name(), word, system.topology(nodes), nodes).stream())
                 .toList();
         return hit -> aims.stream().anyMatch(aim -> aim.admits(hit));
+    }
+
+    /** Only a container is started in the same way after a crash as before it. Other systems tell a first start from a restart. */
+    public static boolean allowsFirstStart(SystemUnderTest system, Predicate<Capability> provider) {
+        return provider.test(Capability.LOCAL_CONTAINERS) && system instanceof KeepsLog;
+    }
+
+    /** The nodes that {@code --targets} allows to be hit whichever node leads. */
+    public static List<String> hittable(TestSettings settings, SystemUnderTest system, int nodes) {
+        Predicate<Set<String>> mayHit = mayHit(settings, system, NodeNames.of(nodes));
+        return NodeNames.of(nodes).stream()
+                .filter(node -> mayHit.test(Set.of(node)))
+                .toList();
     }
 
     /** @throws IllegalArgumentException if the provider cannot honor these options */
@@ -74,6 +89,11 @@ public final class TimingOptions {
             throw new IllegalArgumentException("--first-fault: must be less than the --time-limit of "
                     + Amounts.text(limit) + ", not " + Amounts.text(pace.firstFault()));
         }
+        List<String> hittable = hittable(settings, selection.system(), nodes.size());
+        if (hittable.isEmpty() && (pace.traps() || pace.finalRestart())) {
+            throw new IllegalArgumentException(
+                    "--targets: --trap and --final-restart need a target other than a follower or a link");
+        }
         List<PlanEntry> entries = new ArrayList<>(plan.faults());
         Optional<String> only = Optional.of("leader")
                 .filter(word -> settings.get(Setting.TARGETS).equals(List.of(word)));
@@ -95,10 +115,7 @@ public final class TimingOptions {
             selection.requireKind(Setting.FINAL_RESTART.name(), "kill");
             List<List<String>> turns = pace.mayHit().test(Set.copyOf(nodes))
                     ? List.of(nodes)
-                    : nodes.stream()
-                            .filter(node -> pace.mayHit().test(Set.of(node)))
-                            .map(List::of)
-                            .toList();
+                    : hittable.stream().map(List::of).toList();
             for (int i = 0; i < turns.size(); i++) {
                 entries.add(new Scheduled(
                         entries.size() + 1,
@@ -128,8 +145,9 @@ public final class TimingOptions {
                 problem = system.name() + " has no log";
             } else if (call.isPresent() && provider.offers(Capability.VIRTUAL_TIME)) {
                 problem = "crash points need provider docker, kubernetes or ssh, not " + provider.name();
-            } else if (call.filter(FileCall::firstStart).isPresent() && !provider.offers(Capability.LOCAL_CONTAINERS)) {
-                problem = "a trap in the first start needs provider docker, not " + provider.name();
+            } else if (call.filter(FileCall::firstStart).isPresent() && !allowsFirstStart(system, provider::offers)) {
+                problem =
+                        "a trap in the first start needs a system from a Compose file or an image, on provider docker";
             } else if (call.isPresent() && ++traps > TrapWatcher.TRAPS_MAX) {
                 problem = "a run can have at most " + TrapWatcher.TRAPS_MAX + " traps at crash points";
             }

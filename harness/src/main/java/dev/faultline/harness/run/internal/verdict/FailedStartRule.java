@@ -1,14 +1,17 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.store.internal.FailedStarts.Failure;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The rule that a node starts again after a kill or a power loss. */
@@ -24,23 +27,37 @@ public final class FailedStartRule {
 
     static List<Result> check(StoredRun run) {
         ServiceNames names = new ServiceNames(run.test().topology());
-        return FailedStarts.read(run.folder()).nodes().stream()
-                .limit(1)
-                .<Result>map(failure -> new Result.Check(
-                        new Finding(NAME, Verdict.invalid(witness(failure, names)), Map.of()), Cause.CANNOT_START))
-                .toList();
+        List<Failure> failures = FailedStarts.read(run.folder()).nodes();
+        if (failures.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Object> details = Map.of(
+                LogPatterns.MESSAGES,
+                failures.stream()
+                        .map(failure -> complaint(failure).orElse("no error was logged"))
+                        .distinct()
+                        .toList());
+        return List.of(new Result.Check(
+                new Finding(NAME, Verdict.invalid(witness(failures.get(0), names)), details), Cause.CANNOT_START));
     }
 
-    private static Witness witness(FailedStarts.Failure failure, ServiceNames names) {
-        List<String> lines = failure.log().stream()
+    private static List<String> lines(Failure failure) {
+        return failure.log().stream()
                 .filter(line -> !line.isBlank() && !STACK_FRAME.matcher(line).matches())
                 .map(line -> Excerpts.line(line.strip()))
                 .toList();
-        String complaint = lines.stream()
+    }
+
+    private static Optional<String> complaint(Failure failure) {
+        return lines(failure).stream()
                 .filter(line -> COMPLAINT.matcher(line).find())
-                .reduce((first, last) -> last)
-                .map(line -> "; its log says: " + line)
-                .orElse("");
+                .reduce((first, last) -> last);
+    }
+
+    private static Witness witness(Failure failure, ServiceNames names) {
+        List<String> lines = lines(failure);
+        String complaint =
+                complaint(failure).map(line -> "; its log says: " + line).orElse("");
         List<String> story = new ArrayList<>(List.of(failure.how()));
         lines.stream().skip(Math.max(0, lines.size() - LINES_SHOWN)).forEach(line -> story.add("log: " + line));
         return Witness.of(names.in(failure.node() + " cannot start after " + failure.after()) + complaint, story);

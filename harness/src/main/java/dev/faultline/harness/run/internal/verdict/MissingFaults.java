@@ -11,8 +11,13 @@ final class MissingFaults {
 
     static List<Result> check(StoredRun run) {
         List<String> missing = run.load().missingFaults();
-        return missing.isEmpty() || run.faults().faults().isEmpty()
-                ? CrashPoints.read(run.folder()).firstStart().isEmpty() ? check(run.test(), run.faults()) : List.of()
+        boolean none = run.faults().faults().isEmpty()
+                && CrashPoints.read(run.folder()).firstStart().isEmpty();
+        if (none) {
+            return check(run.test(), run.faults());
+        }
+        return missing.isEmpty()
+                ? List.of()
                 : List.of(new Result.Doubt(
                         Cause.FAULT_MISSING,
                         "these faults were requested, but could not be injected within twice the time limit: "

@@ -372,8 +372,9 @@ static int op_write(const char *path, const char *bytes, size_t size, off_t at, 
     (void)path;
     pthread_mutex_lock(&lock);
     long wait = faults.write_ms;
-    bool first = handle(fi)->inode->durable_size == 0 && handle(fi)->inode->dirty == NULL;
     pthread_mutex_unlock(&lock);
+    struct stat st;
+    bool first = fstat(handle(fi)->fd, &st) == 0 && st.st_size == 0;
     /* The kernel writes back a mapped file even after a kill, so no trap may refuse that. */
     if (!fi->writepage)
         POINT(first ? "first-write" : "write", handle(fi)->path);

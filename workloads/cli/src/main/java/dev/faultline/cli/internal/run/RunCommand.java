@@ -152,6 +152,12 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--search: guided generates its own schedules from --faults; remove --schedule");
         }
+        for (Setting<?> setting : List.of(Setting.TRAP, Setting.FIRST_FAULT, Setting.FINAL_RESTART)) {
+            if (runs.isGuided() && !options.settings().isDefault(setting)) {
+                throw new IllegalArgumentException(
+                        "--search: guided generates its own schedules from --faults; remove " + setting);
+            }
+        }
         if (dryRun && asked.expect() != null) {
             throw new IllegalArgumentException("--expect: a dry run has no verdict; remove --expect or --dry-run");
         }

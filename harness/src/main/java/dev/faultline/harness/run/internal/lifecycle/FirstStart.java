@@ -1,0 +1,123 @@
+package dev.faultline.harness.run.internal.lifecycle;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.internal.trap.Trap;
+import dev.faultline.harness.option.internal.ExtendLoad;
+import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.store.internal.FailedStarts.Failure;
+import dev.faultline.harness.system.NodeLogs;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the system on all nodes and waits until it serves. After a trap of the first start, nodes that exit are started again. */
+final class FirstStart {
+    private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
+
+    /** The first attempt may fail only because it met the fault. */
+    private static final int ATTEMPTS = 4;
+
+    private final RunContext run;
+    private final Field field;
+    private final Set<Node> started = ConcurrentHashMap.newKeySet();
+    private final long began;
+
+    FirstStart(RunContext run, Field field) {
+        this.run = run;
+        this.field = field;
+        this.began = run.clock.nanos();
+    }
+
+    /**
+     * Returns false if the run ends without any load.
+     *
+     * @throws IllegalStateException if the system does not come up, and no crash explains that
+     */
+    boolean comesUp() {
+        try (FirstStartTraps traps = new FirstStartTraps(field, run.test.plan(), this::announce)) {
+            traps.arm();
+            for (int attempt = 1; ; attempt++) {
+                int before = traps.sprung().size();
+                Optional<IllegalStateException> failure = attempt();
+                List<Trap> sprung = traps.sprung();
+                if (run.isStopped()) {
+                    failure.ifPresent(e -> LOG.info("the run was stopped before the system was up", e));
+                    return failure.isEmpty();
+                }
+                if (sprung.size() > before) {
+                    attempt = 1;
+                } else if (failure.isEmpty()) {
+                    run.earlyIncidents.addAll(traps.errors());
+                    if (ExtendLoad.isOn(run.test.options().all())) {
+                        run.earlyIncidents.addAll(traps.failures());
+                    }
+                    return true;
+                } else if (sprung.isEmpty()
+                        || attempt == ATTEMPTS
+                        || field.cluster().nodes().stream().allMatch(this::runs)) {
+                    reportFailedStart(sprung, failure.get());
+                    return false;
+                }
+            }
+        }
+    }
+
+    private void announce(String name, String sentence) {
+        run.firstStartFaults.add(name + ": " + sentence);
+        run.progress.step(name, run.names(field.cluster()).in(sentence) + "  proved", run.millisSince(began));
+    }
+
+    private boolean runs(Node node) {
+        return field.system().process(node).isPresent();
+    }
+
+    private Optional<IllegalStateException> attempt() {
+        Cluster cluster = field.cluster();
+        try {
+            cluster.each(cluster.nodes(), node -> {
+                if (!started.contains(node) || !runs(node)) {
+                    field.system().start(node, cluster, field.options(), !started.contains(node));
+                    started.add(node);
+                }
+            });
+        } catch (IllegalStateException e) {
+            return Optional.of(e);
+        }
+        return new StartupWait(field, run.folder, run.progress::note)
+                .failure(run::isStopped)
+                .map(reason -> new IllegalStateException(reason + latencyHint()));
+    }
+
+    /** A crashed node that does not come up is a finding. After an error a system may refuse to start, and so may any other node. */
+    private void reportFailedStart(List<Trap> sprung, IllegalStateException failure) {
+        Trap crash = sprung.stream()
+                .filter(trap -> sprung.stream().allMatch(any -> any.effect().crashes()))
+                .filter(trap -> !field.system()
+                        .ready(field.cluster().node(trap.targets().first())))
+                .findFirst()
+                .orElseThrow(() -> failure);
+        Node node = field.cluster().node(crash.targets().first());
+        String how = String.valueOf(failure.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("; the last lines of .*", "");
+        List<String> log = NodeLogs.last(field.system(), field.cluster(), node, Failure.LINES);
+        new FailedStarts(List.of(
+                        new Failure(node.name(), "a crash in its first start (" + crash.description() + ")", how, log)))
+                .write(run.folder);
+        run.stop();
+    }
+
+    /** An election may never finish on a slow network, so the message reminds the user of the option. */
+    private String latencyHint() {
+        Duration latency = run.test.latency();
+        return latency == null ? "" : " (--latency: messages between nodes take " + latency.toMillis() + " ms)";
+    }
+}
