@@ -110,6 +110,11 @@ public final class LoadExtension {
         return extendedTo != null && !over;
     }
 
+    /** When the load ends at the latest. */
+    public Duration latest() {
+        return isGoingOn() ? end : timeLimit;
+    }
+
     /** Whether the load must go on at this moment, which lies after the time limit. */
     public boolean needsLoad(long now) {
         boolean needed = !over

@@ -79,7 +79,7 @@ final class LoadEnd {
 
     /** When the load ends at the latest, as far as that is known now. */
     Duration latest() {
-        return test.shape().timeLimit().multipliedBy(extension != null && extension.isGoingOn() ? 2 : 1);
+        return extension == null ? test.shape().timeLimit() : extension.latest();
     }
 
     /** The workload's operations, from which the load must be made. */
