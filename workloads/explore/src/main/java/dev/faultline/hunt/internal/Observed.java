@@ -1,10 +1,10 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.fault.internal.trap.CrashPoints;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CrashPoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.system.KillsAllProcesses;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest;

@@ -2,10 +2,13 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.internal.trap.CrashPoints;
-import dev.faultline.harness.fault.internal.trap.CrashPoints.Seen;
+import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.CrashPoints.Seen;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +38,33 @@ final class PointCensus implements Participant {
 
     private static List<Seen> ask(Cluster cluster) {
         try {
-            return CrashPoints.ask(cluster);
+            return seen(cluster);
         } catch (RuntimeException e) {
             LOG.warn("the crash points could not be read", e);
             return List.of();
         }
+    }
+
+    /** The points that the nodes' helpers have seen since they were last asked. */
+    private static List<Seen> seen(Cluster cluster) {
+        Map<String, Seen> seen = new TreeMap<>();
+        cluster
+                .map(
+                        cluster.nodes(),
+                        node -> DiskHelper.of(cluster, node)
+                                .map(disk -> disk.command("points"))
+                                .orElse(""))
+                .stream()
+                .flatMap(String::lines)
+                .map(line -> line.split("\t", -1))
+                .map(words -> new Seen(words[0] + " " + words[1], Long.parseLong(words[2]), Long.parseLong(words[3])))
+                .forEach(one -> seen.merge(
+                        one.point(),
+                        one,
+                        (a, b) -> new Seen(
+                                a.point(),
+                                Math.max(a.calls(), b.calls()),
+                                Math.min(a.firstMillis(), b.firstMillis()))));
+        return List.copyOf(seen.values());
     }
 }

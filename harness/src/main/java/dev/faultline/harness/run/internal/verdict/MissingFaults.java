@@ -1,8 +1,8 @@
 package dev.faultline.harness.run.internal.verdict;
 
-import dev.faultline.harness.fault.internal.trap.CrashPoints;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.CrashPoints;
 import java.util.List;
 
 /** The rule that the requested faults were injected. */

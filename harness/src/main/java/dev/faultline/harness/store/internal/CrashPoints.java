@@ -1,13 +1,10 @@
-package dev.faultline.harness.fault.internal.trap;
+package dev.faultline.harness.store.internal;
 
-import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * {@code crash-points.json}: the file calls that the nodes made. A point is a kind of call and a file name whose numbers are folded.
@@ -35,29 +32,6 @@ public record CrashPoints(List<Seen> beforeLoad, List<Seen> underLoad, List<Stri
      * @param firstMillis under load, when a node first made such a call
      */
     public record Seen(String point, long calls, long firstMillis) {}
-
-    /** The points that the nodes' helpers have seen since they were last asked. */
-    public static List<Seen> ask(Cluster cluster) {
-        Map<String, Seen> seen = new TreeMap<>();
-        cluster
-                .map(
-                        cluster.nodes(),
-                        node -> DiskHelper.of(cluster, node)
-                                .map(disk -> disk.command("points"))
-                                .orElse(""))
-                .stream()
-                .flatMap(String::lines)
-                .map(line -> line.split("\t", -1))
-                .map(words -> new Seen(words[0] + " " + words[1], Long.parseLong(words[2]), Long.parseLong(words[3])))
-                .forEach(one -> seen.merge(
-                        one.point(),
-                        one,
-                        (a, b) -> new Seen(
-                                a.point(),
-                                Math.max(a.calls(), b.calls()),
-                                Math.min(a.firstMillis(), b.firstMillis()))));
-        return List.copyOf(seen.values());
-    }
 
     /** @throws IllegalArgumentException if the file is damaged, in one line */
     public static CrashPoints read(RunFolder folder) {
