@@ -97,7 +97,8 @@ final class Pacer {
         if (!active.isEmpty()) {
             return robust;
         }
-        return (robust && !isLimited() ? awaitAnswers(deadline) : awaitRecovery(deadline)) && awaitGap();
+        boolean fit = (robust && !isLimited()) ? awaitAnswers(deadline) : awaitRecovery(deadline);
+        return fit && awaitGap();
     }
 
     private boolean isLimited() {

@@ -14,7 +14,7 @@ final class Lessons {
     private static final Duration HOLD_MIN = Duration.ofSeconds(10);
     private static final Duration HOLD_MAX = Duration.ofSeconds(40);
     private static final Duration AGE_MIN = Duration.ofSeconds(30);
-    private static final Duration AGE_MAX = Duration.ofSeconds(120);
+    private static final Duration AGE_MAX = Duration.ofMinutes(2);
     private static final int CRASHES_MAX = 2;
     private static final int PROMISING_ROUNDS = 6;
     private static final int SETBACKS_MAX = 4;
