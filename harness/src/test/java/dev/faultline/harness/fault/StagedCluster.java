@@ -3,6 +3,7 @@ package dev.faultline.harness.fault;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.option.Options;
@@ -94,6 +95,9 @@ public final class StagedCluster implements Cluster {
 
             @Override
             public void limitMemory(Node node, long bytes) {
+                if (host(node.name()).refusedMemoryLimits-- > 0) {
+                    throw new ProviderException("unable to set memory limit", null);
+                }
                 host(node.name()).limit(StagedControlGroup.NO_CORES, bytes);
             }
 

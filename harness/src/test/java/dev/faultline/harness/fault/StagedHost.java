@@ -63,6 +63,9 @@ public final class StagedHost implements Shell {
     /** Whether its process has started another one, which ends as soon as it is looked at. */
     public boolean childEnds;
 
+    /** How many of the next memory limits the kernel refuses. */
+    public int refusedMemoryLimits;
+
     /** The id of that process: another id is another process. */
     public String child = "9";
 

@@ -2,6 +2,7 @@ package dev.faultline.harness.fault.process;
 
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Nodes short of memory, with a process that wants more; proved by the limit in force and by the pages that it took from them and that they needed again. */
 final class MemoryPressureInjection implements Injection {
@@ -22,11 +24,13 @@ final class MemoryPressureInjection implements Injection {
     /** How much more is read than would fit. */
     private static final int BEYOND_MEGABYTES = 56;
 
+    private static final int ATTEMPTS = 3;
+
     private final Field field;
     private final Revival revival;
     private final List<Node> nodes;
     private final Map<String, Optional<Process>> processes = new TreeMap<>();
-    private final Map<String, Long> limits = new TreeMap<>();
+    private final Map<String, Long> limits = new ConcurrentSkipListMap<>();
     private final Map<String, ControlGroup> before = new TreeMap<>();
     private final Map<String, ControlGroup> during = new TreeMap<>();
     private final Map<String, ControlGroup> after = new TreeMap<>();
@@ -45,13 +49,28 @@ final class MemoryPressureInjection implements Injection {
             limits.put(node.name(), now.memoryHeld() + pressure.spareMegabytes() * MEGABYTE);
         });
         Limits.liftIfFails(field.cluster(), nodes, () -> {
-            AllAtOnce.each(
-                    nodes, node -> field.cluster().resources().limitMemory(node, limits.getOrDefault(node.name(), 0L)));
+            AllAtOnce.each(nodes, node -> limit(node, pressure.spareMegabytes() * MEGABYTE));
             AllAtOnce.each(
                     nodes,
                     node -> GreedyReader.start(field.cluster(), node, pressure.spareMegabytes() + BEYOND_MEGABYTES));
         });
         this.from = field.clock().nanos();
+    }
+
+    /** With cgroup v1, the kernel refuses a limit below what the node holds by now and cannot give back at once. */
+    private void limit(Node node, long spare) {
+        for (int attempt = 1; ; attempt++) {
+            long limit = limits.getOrDefault(node.name(), 0L);
+            try {
+                field.cluster().resources().limitMemory(node, limit);
+                return;
+            } catch (ProviderException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+                limits.put(node.name(), Math.max(limit, ControlGroup.of(node).memoryHeld()) + spare);
+            }
+        }
     }
 
     @Override

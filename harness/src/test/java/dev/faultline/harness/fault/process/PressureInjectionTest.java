@@ -138,4 +138,14 @@ class PressureInjectionTest {
         cluster.resources().limitCores(cluster.node("n3"), 0.01);
         assertThat(Faults.restore(cluster.field)).isEmpty();
     }
+
+    @Test
+    void a_memory_limit_that_the_kernel_refuses_is_raised_a_little() {
+        cluster.host("n3").refusedMemoryLimits = 2;
+        assertThat(evidenceOf(new MemoryPressure(TWO, 8)).proved()).isTrue();
+
+        cluster.host("n3").refusedMemoryLimits = 3;
+        assertThatThrownBy(() -> evidenceOf(new MemoryPressure(TWO, 8)))
+                .hasMessageContaining("unable to set memory limit");
+    }
 }
