@@ -60,7 +60,7 @@ public final class Coverage {
         result.symptoms().forEach(symptom -> symptoms.merge(symptom, 1L, Long::sum));
         Observed seen = result.observed();
         pointsSeen.addAll(seen.points().keySet());
-        if (result.isConclusive()) {
+        if (result.isConclusive() || result.violated()) {
             seen.sprung().forEach(trap -> pointsTried.add(trap.split(" ", 2)[1]));
         }
         aged |= seen.createdFilesUndisturbed();

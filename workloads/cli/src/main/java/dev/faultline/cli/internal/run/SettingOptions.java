@@ -139,7 +139,7 @@ final class SettingOptions {
                 repeated(
                         Setting.TRAP,
                         "'EFFECT EVENT'",
-                        "A fault that waits for a file call, such as 'kill first-write log.#'. The form is EFFECT[@NODE] CALL FILE [N] [first-start]."
+                        "A fault that waits for a file call, as in 'kill first-write log.#'. The form is EFFECT[@NODE] CALL FILE [N] [first-start]."
                                 + " The effects are kill, lose, torn, lose-strict, eio, full and delay. The calls are create, first-write, write,"
                                 + " sync, resize, rename and delete.",
                         "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps."),
