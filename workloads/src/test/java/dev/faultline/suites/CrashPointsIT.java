@@ -71,6 +71,8 @@ class CrashPointsIT {
         assertThat(run.verdict().sentence())
                 .contains("cannot start after", "was killed before the first write to state", "the state is empty");
 
+        assertThat(run.verdict().story()).contains("log: error: the state is empty");
+
         Harness again = run(
                 1,
                 "run " + SHORT + " --time-limit=8",

@@ -19,6 +19,7 @@ public final class FailedStartRule {
     /** The name of its finding. */
     public static final String NAME = "restart";
 
+    private static final Pattern CAUSE = Pattern.compile("^Caused by: ");
     private static final Pattern COMPLAINT = Pattern.compile("(?i)exception|error|fatal|panic");
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. ).*");
     private static final int LINES_SHOWN = 8;
@@ -37,8 +38,17 @@ public final class FailedStartRule {
                         .map(failure -> complaint(failure).orElse("no error was logged"))
                         .distinct()
                         .toList());
-        return List.of(new Result.Check(
-                new Finding(NAME, Verdict.invalid(witness(failures.get(0), names)), details), Cause.CANNOT_START));
+        Failure first = failures.get(0);
+        Witness witness = Witness.of(names.in(first.node() + " cannot start after " + first.after())
+                + complaint(first).map(line -> "; its log says: " + line).orElse(""));
+        List<Result> results = new ArrayList<>();
+        results.add(new Result.Check(new Finding(NAME, Verdict.invalid(witness), details), Cause.CANNOT_START));
+        results.add(new Result.Remark(first.how()));
+        List<String> lines = lines(first);
+        lines.stream()
+                .skip(Math.max(0, lines.size() - LINES_SHOWN))
+                .forEach(line -> results.add(new Result.Remark("log: " + line)));
+        return results;
     }
 
     private static List<String> lines(Failure failure) {
@@ -48,18 +58,14 @@ public final class FailedStartRule {
                 .toList();
     }
 
+    /** The innermost cause of an exception says more than the line about the exit that follows it. */
     private static Optional<String> complaint(Failure failure) {
-        return lines(failure).stream()
-                .filter(line -> COMPLAINT.matcher(line).find())
-                .reduce((first, last) -> last);
+        return last(failure, CAUSE).or(() -> last(failure, COMPLAINT));
     }
 
-    private static Witness witness(Failure failure, ServiceNames names) {
-        List<String> lines = lines(failure);
-        String complaint =
-                complaint(failure).map(line -> "; its log says: " + line).orElse("");
-        List<String> story = new ArrayList<>(List.of(failure.how()));
-        lines.stream().skip(Math.max(0, lines.size() - LINES_SHOWN)).forEach(line -> story.add("log: " + line));
-        return Witness.of(names.in(failure.node() + " cannot start after " + failure.after()) + complaint, story);
+    private static Optional<String> last(Failure failure, Pattern pattern) {
+        return lines(failure).stream()
+                .filter(line -> pattern.matcher(line).find())
+                .reduce((first, last) -> last);
     }
 }
