@@ -16,12 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows which nodes are hit, and with {@code --rapid} decides how long a random fault waits. A node counts as hit from its fault
  * until the cluster is next seen to have recovered.
  */
 final class Pacer {
+    private static final Logger LOG = LoggerFactory.getLogger(Pacer.class);
     private static final Duration PACE = Duration.ofMillis(50);
 
     private static final int STARTS_MAX = 5;
@@ -148,6 +151,7 @@ final class Pacer {
             Node node = field.cluster().node(name);
             if (field.system().process(node).isEmpty()) {
                 if (starts < STARTS_MAX) {
+                    LOG.warn("{} has exited after its restart, and is started again", name);
                     active.starting.put(name, starts + 1);
                     field.system().start(node, field.cluster(), field.options(), false);
                 } else {

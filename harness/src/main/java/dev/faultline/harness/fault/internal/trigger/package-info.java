@@ -1,4 +1,4 @@
-/** Starts scheduled faults on events: follows logs and the leader, and tells the fault thread what is due. */
+/** Decides when faults start: follows logs, the leader and traps, tells the fault thread what is due, and holds the pace of a run. */
 @NullMarked
 package dev.faultline.harness.fault.internal.trigger;
 

@@ -123,7 +123,7 @@ struct wanted_trap {
 
 extern bool setting_up; /* the harness is filling the disk, so calls are no points */
 int point(const char *call, const char *path); /* before a call changes anything: 0, or the error that it must return */
-void points_print(FILE *out); /* and count anew */
+void points_print(FILE *out); /* and resets the counts */
 void traps_set(long long patience_ms, int count, const struct wanted_trap *wanted); /* those that stay keep their counts */
 void trap_report(FILE *out); /* once for each trap that springs */
 void trap_claim(FILE *out, long id); /* a call that nobody claims goes on after the patience */
