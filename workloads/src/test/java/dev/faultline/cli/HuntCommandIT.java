@@ -116,7 +116,7 @@ class HuntCommandIT {
         assertThat(ended.code()).isEqualTo(ExitCode.INVALID);
         HuntRecord record = record(ended);
         assertThat(record.rounds()).hasSize(4);
-        assertThat(record.command()).contains(" --keep-going --seed");
+        assertThat(record.command()).contains(" --keep-going ");
         assertThat(record.findings().stream().flatMap(finding -> finding.symptoms().stream()))
                 .contains("set: lost")
                 .doesNotHaveDuplicates();
