@@ -113,6 +113,18 @@ jobs:
         env:
           SHARD: ${{ matrix.shard }}
         run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" ./faultline verify --required --shard "$SHARD"
+      - name: Make the reports readable for the upload
+        if: failure()
+        run: sudo find /tmp -maxdepth 1 -name 'junit-*' -exec chown -R "$(id -u):$(id -g)" {} + && sudo chown -R "$(id -u):$(id -g)" .
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: shard-${{ matrix.shard }}
+          path: |
+            /tmp/junit-*/
+            **/results/
+            **/target/*-reports/
+          retention-days: 14
 
   full-scale:
     runs-on: ubuntu-24.04
@@ -128,5 +140,21 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: actions/setup-go@v7
+        with:
+          go-version: stable
+          cache: false
       - name: The smoke and regular tests, with all their random cases
-        run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" ./faultline verify -Dfaultline.scale=1
+        run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" ./faultline verify --required -Dfaultline.scale=1
+      - name: Make the reports readable for the upload
+        if: failure()
+        run: sudo find /tmp -maxdepth 1 -name 'junit-*' -exec chown -R "$(id -u):$(id -g)" {} + && sudo chown -R "$(id -u):$(id -g)" .
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: jdk-${{ matrix.java }}
+          path: |
+            /tmp/junit-*/
+            **/results/
+            **/target/*-reports/
+          retention-days: 14

@@ -23,7 +23,7 @@ inputs:
 
 outputs:
   exit-code:
-    description: The command's exit code. For a run, 0 is VALID, 1 is INVALID and 2 is UNKNOWN.
+    description: The command's exit code. For a run, 0 is VALID, 1 is INVALID and 2 is UNKNOWN, unless --expect names a verdict.
     value: ${{ steps.test.outputs.exit-code }}
 
 runs:

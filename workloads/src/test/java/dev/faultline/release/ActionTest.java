@@ -158,6 +158,7 @@ class ActionTest {
         arguments | " "             | must hold the options
         arguments | --system 'a     | each quote must be closed
         arguments | --results=other | must not hold --results
+        arguments | --dry-run       | must not hold --dry-run
         archive   | none.tar.gz     | must be a URL or a file
         sha256    | 12              | needs the input archive
         results   | ""              | must name a directory

@@ -36,7 +36,8 @@ class PublicHistoriesTest {
     void eachFileGetsItsRightResult(String command, int code, String text) {
         assumeTrue(
                 Files.isDirectory(HISTORIES),
-                "skipped: no public histories at " + HISTORIES.toAbsolutePath().normalize());
+                "skipped: no recorded histories at "
+                        + HISTORIES.toAbsolutePath().normalize());
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.set(0, HISTORIES.resolve(words.get(0)).toString());
         words.add(0, "check");
