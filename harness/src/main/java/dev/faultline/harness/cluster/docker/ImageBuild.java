@@ -1,5 +1,8 @@
 package dev.faultline.harness.cluster.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.exception.DockerClientException;
@@ -10,7 +13,6 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ShortProcess;
 import dev.faultline.harness.internal.Timeouts;
-import dev.faultline.harness.store.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -53,16 +56,19 @@ public final class ImageBuild {
 
     /** The command uses BuildKit where it can, which {@code COPY --chmod} and the like need. The engine's API has the classic builder only. */
     private static String byCommand(Path folder, Map<String, String> proxies) {
-        try (TemporaryFolder scratch = TemporaryFolder.create("build")) {
-            Path id = scratch.path().resolve("id");
-            ProcessBuilder build = new ProcessBuilder("docker", "build", "--force-rm", "--iidfile", id.toString());
+        Path context = folder.toAbsolutePath().normalize();
+        // With the containerd image store, --iidfile may give a digest that the engine does not know.
+        String tag = "faultline/dockerfile:"
+                + UUID.nameUUIDFromBytes(context.toString().getBytes(UTF_8));
+        try {
+            ProcessBuilder build = new ProcessBuilder("docker", "build", "--force-rm", "--tag", tag);
             // By name only: a proxy's address may hold a password, and other users see command lines.
             proxies.keySet().forEach(name -> build.command().addAll(List.of("--build-arg", name)));
             build.environment().putAll(proxies);
             if (needsHostNetwork(proxies)) {
                 build.command().add("--network=host");
             }
-            build.command().add(folder.toAbsolutePath().normalize().toString());
+            build.command().add(context.toString());
             Shell.Result result = ShortProcess.run(build.redirectErrorStream(true), Timeouts.IMAGE)
                     .result();
             if (!result.ok()) {
@@ -71,8 +77,8 @@ public final class ImageBuild {
                         result.timedOut() ? "docker build " + result.summary(Timeouts.IMAGE) : lastLines(result.out()),
                         null);
             }
-            return Files.readString(id).strip();
-        } catch (IOException e) {
+            return requireNonNull(Engine.client().inspectImageCmd(tag).exec().getId());
+        } catch (IOException | DockerException e) {
             throw failed(folder, e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

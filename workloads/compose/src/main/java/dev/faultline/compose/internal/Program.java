@@ -43,7 +43,7 @@ public final class Program {
         service.get("stop_grace_period", Setting::duration)
                 .ifPresent(time ->
                         traits.add((command, host, cluster) -> command.withStopTimeout((int) time.toSeconds())));
-        service.get("platform", Setting::text)
+        ServiceImage.platform(service)
                 .ifPresent(platform -> traits.add((command, host, cluster) -> command.withPlatform(platform)));
         service.get("runtime", Setting::text)
                 .ifPresent(runtime -> traits.add((command, host, cluster) -> host.withRuntime(runtime)));

@@ -83,9 +83,7 @@ public final class ServiceImage {
         String name = image.map(Setting::text)
                 .orElseGet(() ->
                         ("faultline/" + service.project().name() + "-" + service.name()).toLowerCase(Locale.ROOT));
-        Optional<String> platform = given(service, "platform")
-                .or(() -> Optional.ofNullable(service.project().variable("DOCKER_DEFAULT_PLATFORM")))
-                .filter(given -> !given.isEmpty());
+        Optional<String> platform = platform(service);
         String policy = service.get("pull_policy", given -> policy(given, build.isPresent()))
                 .orElse(build.isPresent() ? "build" : "missing");
         ImageCommand find = ImageCommand.find(name, platform);
@@ -103,6 +101,12 @@ public final class ServiceImage {
         }
         build.ifPresent(how -> attempts.add(build(how, name, platform)));
         return new ServiceImage(name, List.copyOf(attempts), build.isEmpty() && policy.equals("missing"));
+    }
+
+    static Optional<String> platform(Setting service) {
+        return given(service, "platform")
+                .or(() -> Optional.ofNullable(service.project().variable("DOCKER_DEFAULT_PLATFORM")))
+                .filter(given -> !given.isEmpty());
     }
 
     private static Optional<String> given(Setting settings, String name) {

@@ -52,7 +52,8 @@ final class TroubleshootingPage {
                 "harness",
                 "harness/run/internal/lifecycle/StartupWait",
                 "The server exited, and the message ends with its last log lines. Check its command, variables and"
-                        + " mounted files."),
+                        + " mounted files. On Kubernetes, in a privileged container or on a rootless engine, the machine's own"
+                        + " AppArmor profile for a server applies too, such as Ubuntu's for MySQL."),
         SLOW_MACHINE(
                 "did not finish within",
                 "harness",
