@@ -100,11 +100,9 @@ class CrashPointsIT {
                         .verdict()
                         .sentence())
                 .contains("cannot start after a crash in its first start", "the state is empty");
-        assertThat(run(0, "run " + SHORT + " --time-limit=3", system(BY_RENAME), trap)
-                        .folder()
-                        .report())
-                .content()
-                .contains("in the first start");
+        Harness survived = run(0, "run " + SHORT + " --time-limit=3", system(BY_RENAME), trap);
+        assertThat(survived.verdict().sentence()).contains("despite 1 crash in the first start");
+        assertThat(survived.folder().report()).content().contains("in the first start");
     }
 
     @Test
@@ -141,5 +139,14 @@ class CrashPointsIT {
         assertThat(faults.subList(effects.size(), faults.size()))
                 .extracting(Window::summary)
                 .containsExactly("kill n1", "kill n2", "kill n3");
+    }
+
+    @Test
+    void a_rapid_run_does_not_pass_a_node_that_exits_by_itself_after_its_restart() throws Exception {
+        String exitsOnce = "echo >> starts; [ $$(wc -l < starts) != 2 ] || { (sleep 3; redis-cli shutdown) & }";
+        assertThat(run(2, restarts(10) + " --rapid", system(exitsOnce))
+                        .verdict()
+                        .sentence())
+                .containsPattern("was not running after its restart|had exited");
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Function;
  */
 public final class Watch {
     private static final String NO_FAULT = ", and no fault had ";
+    private static final String NOT_RUNNING = " was not running after its restart ";
 
     private record Sight(Optional<Process> process, String fingerprint) {}
 
@@ -47,7 +48,7 @@ public final class Watch {
         expected.computeIfPresent(node.name(), (name, sight) -> new Sight(process, sight.fingerprint()));
         return process.isPresent()
                 ? Optional.empty()
-                : Optional.of(field.system().name() + " on " + node + " was not running after its restart " + when);
+                : Optional.of(field.system().name() + " on " + node + NOT_RUNNING + when);
     }
 
     /** Accepts the current network state of all nodes as expected, because a fault has added a node. */
@@ -97,7 +98,7 @@ public final class Watch {
 
     /** Whether this incident says that the system's process exited or restarted by itself. */
     public static boolean isCrash(String incident) {
-        return incident.contains(NO_FAULT);
+        return incident.contains(NO_FAULT) || incident.contains(NOT_RUNNING);
     }
 
     private Sight look(Node node) {

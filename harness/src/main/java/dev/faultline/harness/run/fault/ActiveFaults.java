@@ -5,10 +5,8 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.OtherFaults;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,9 +17,7 @@ final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
     private final boolean rapid;
-
-    /** In a rapid run, the nodes that were restarted after a crash and have not answered yet, with their number of further starts. */
-    final Map<String, Integer> starting = new ConcurrentHashMap<>();
+    final StartingNodes starting;
 
     /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
     private final List<FaultWindow> ended = new ArrayList<>();
@@ -58,7 +54,8 @@ final class ActiveFaults {
      * @param imminent the faults whose trigger has fired; their targets may be frozen already
      * @param rapid whether the next fault is always due after a crash
      */
-    ActiveFaults(Supplier<List<Fault>> imminent, boolean rapid) {
+    ActiveFaults(Supplier<List<Fault>> imminent, boolean rapid, StartingNodes starting) {
+        this.starting = starting;
         this.rapid = rapid;
         this.imminent = imminent;
     }
@@ -66,7 +63,7 @@ final class ActiveFaults {
     /** Adds a fault that is about to be injected, and returns its view of the others. */
     OtherFaults add(FaultWindow window) {
         Member added = new Member(window);
-        starting.keySet().removeAll(window.fault.restarted());
+        starting.forget(window.fault.restarted());
         members.forEach(member -> member.met.add(window.fault));
         members.add(added);
         return added;
@@ -127,7 +124,7 @@ final class ActiveFaults {
         Stream<String> ofFaults = Stream.concat(
                         windows().stream(), ended.stream().filter(window -> window.healAttempts == 0))
                 .flatMap(window -> window.fault.restarted().stream());
-        return Stream.concat(ofFaults, starting.keySet().stream()).collect(Collectors.toSet());
+        return Stream.concat(ofFaults, starting.names().stream()).collect(Collectors.toSet());
     }
 
     /** Why this fault cannot be injected now; empty if it can. */

@@ -84,7 +84,7 @@ public final class FaultProcess {
         this.pace = pace;
         this.field = field;
         this.folder = folder;
-        this.active = new ActiveFaults(this::imminent, pace.rapid());
+        this.active = new ActiveFaults(this::imminent, pace.rapid(), new StartingNodes(field, watch));
         List<FaultKind> plugIns =
                 Faults.plugIns(plan.faults().stream().map(PlanEntry::kind).toList());
         List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
@@ -95,7 +95,7 @@ public final class FaultProcess {
         this.recoveryTime = recoveryTime;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin);
-        this.pacer = new Pacer(clock, pace, plan, recoveryTime, watch, active, recoveryWatch, this::isInterrupted);
+        this.pacer = new Pacer(clock, pace, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
         this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
         this.records = new FaultRecords(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
@@ -230,6 +230,7 @@ public final class FaultProcess {
         do {
             perform("heal", null);
         } while (!active.isEmpty());
+        active.starting.forget(active.starting.names());
         LOG.info("the run was stopped early; faults still active: {}", recoveryWatch.restore());
     }
 
@@ -241,6 +242,9 @@ public final class FaultProcess {
         String said;
         stepBeganInGradual = isGradualActive(); // A fault counts as active only until its heal begins.
         try {
+            if (imminent().isEmpty()) {
+                active.starting.review();
+            }
             said = switch (function) {
                 case "inject" -> injector.inject(number(value));
                 case "heal" ->
@@ -298,6 +302,10 @@ public final class FaultProcess {
         if (seen.recoveredAt() == null && !recoveryWatch.isHurried()) {
             restarts.failed(recoveryTime).write(folder);
         }
+        if (seen.recoveredAt() != null) {
+            active.starting.settle(active.starting.names());
+        }
+        active.starting.forget(active.starting.names());
         records.recovered(seen);
         return seen;
     }

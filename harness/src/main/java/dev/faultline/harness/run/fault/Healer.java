@@ -131,7 +131,7 @@ final class Healer {
             restarted.addAll(injection.alsoRestarted());
         }
         if (rapid && Restarts.isCrash(window.fault)) {
-            window.fault.restarted().forEach(node -> active.starting.put(node, 0));
+            active.starting.add(window.fault.restarted());
             restarted.removeAll(window.fault.restarted());
         }
         watch.restarted(restarted, "after " + window.planned.name());

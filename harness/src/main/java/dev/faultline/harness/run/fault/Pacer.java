@@ -1,12 +1,10 @@
 package dev.faultline.harness.run.fault;
 
-import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Planned;
-import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Pace;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.time.Await;
@@ -15,25 +13,18 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows which nodes are hit, and with {@code --rapid} decides how long a random fault waits. A node counts as hit from its fault
  * until the cluster is next seen to have recovered.
  */
 final class Pacer {
-    private static final Logger LOG = LoggerFactory.getLogger(Pacer.class);
     private static final Duration PACE = Duration.ofMillis(50);
-
-    private static final int STARTS_MAX = 5;
 
     private final RunClock clock;
     private final Pace pace;
     private final FaultPlan plan;
     private final Duration recoveryTime;
-    private final Watch watch;
     private boolean stuck;
     private final ActiveFaults active;
     private final RecoveryWatch recovery;
@@ -45,7 +36,6 @@ final class Pacer {
             Pace pace,
             FaultPlan plan,
             Duration recoveryTime,
-            Watch watch,
             ActiveFaults active,
             RecoveryWatch recovery,
             BooleanSupplier interrupted) {
@@ -53,7 +43,6 @@ final class Pacer {
         this.pace = pace;
         this.plan = plan;
         this.recoveryTime = recoveryTime;
-        this.watch = watch;
         this.active = active;
         this.recovery = recovery;
         this.interrupted = interrupted;
@@ -91,7 +80,7 @@ final class Pacer {
         if (!isRecovering()) {
             return true;
         }
-        startExited();
+        active.starting.review();
         boolean robust = next.ofKind().processEffect() == ProcessEffect.KILLED
                 || next.ofKind().blocksLinks();
         if (robust && next.seed().fork("at once").dice().below(2) == 0) {
@@ -135,36 +124,13 @@ final class Pacer {
     private boolean awaitRecovery(long deadline) {
         boolean recovered = active.isEmpty()
                 && recovery.await(left(deadline), () -> {
-                    startExited();
+                    active.starting.review();
                     return interrupted.getAsBoolean();
                 });
         if (recovered) {
-            settle(Set.copyOf(active.starting.keySet()));
+            active.starting.settle(active.starting.names());
         }
         return recovered;
-    }
-
-    /** A node may exit at first because another one is not up yet. A heal that waits for the answer starts it again too. */
-    private void startExited() {
-        Field field = clock.field();
-        active.starting.forEach((name, starts) -> {
-            Node node = field.cluster().node(name);
-            if (field.system().process(node).isEmpty()) {
-                if (starts < STARTS_MAX) {
-                    LOG.warn("{} has exited after its restart, and is started again", name);
-                    active.starting.put(name, starts + 1);
-                    field.system().start(node, field.cluster(), field.options(), false);
-                } else {
-                    settle(Set.of(name));
-                }
-            }
-        });
-    }
-
-    /** From now on it is an incident if these nodes exit. */
-    private void settle(Set<String> nodes) {
-        watch.restarted(nodes, "after a crash");
-        active.starting.keySet().removeAll(nodes);
     }
 
     private boolean awaitAnswers(long deadline) {
@@ -174,12 +140,9 @@ final class Pacer {
         Await.until(field.clock(), left(deadline), PACE, () -> {
             silent.removeIf(node -> !interrupted.getAsBoolean()
                     && field.system().ready(field.cluster().node(node)));
-            startExited();
+            active.starting.review();
             return silent.isEmpty() || interrupted.getAsBoolean();
         });
-        settle(active.starting.keySet().stream()
-                .filter(node -> !silent.contains(node))
-                .collect(Collectors.toSet()));
         return silent.isEmpty();
     }
 

@@ -22,6 +22,7 @@ import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.VerdictRecord.Step;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import dev.faultline.harness.store.internal.Refusals;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class VerdictRecords {
     private final History history;
     private final OperationsBeforeWindow earlier;
     private final FaultsRecord faults;
+    private final int firstStartCrashes;
     private final String claim;
     private final long millis;
     private final Map<String, Counts> counts;
@@ -56,11 +58,13 @@ public final class VerdictRecords {
             History history,
             OperationsBeforeWindow earlier,
             FaultsRecord faults,
+            int firstStartCrashes,
             String claim,
             long millis) {
         this.judgement = judgement;
         this.history = history;
         this.faults = faults;
+        this.firstStartCrashes = firstStartCrashes;
         this.claim = claim;
         this.millis = millis;
         this.earlier = earlier;
@@ -189,11 +193,15 @@ public final class VerdictRecords {
                 .toList();
         Map<String, List<Window>> kinds =
                 proved.stream().collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));
-        List<String> each = kinds.values().stream().map(VerdictRecords::counted).toList();
+        List<String> each = new ArrayList<>();
+        if (firstStartCrashes > 0) {
+            each.add(firstStartCrashes + (firstStartCrashes == 1 ? " crash" : " crashes") + " in the first start");
+        }
+        kinds.values().forEach(windows -> each.add(counted(windows)));
         String through = each.isEmpty()
                 ? "with no fault injected"
                 : "despite " + String.join(", ", each)
-                        + (proved.size() == 1
+                        + (proved.size() + firstStartCrashes == 1
                                 ? ", which was proved to have taken effect"
                                 : ", each proved to have taken effect");
         return String.format(

@@ -155,6 +155,12 @@ public final class Coverage {
         if (!stuck.isEmpty()) {
             return Optional.of("every round of these workloads was inconclusive: " + String.join(", ", stuck));
         }
+        boolean trapsNamed = scope.reach().traps().stream().anyMatch(effect -> effect != TrapEffect.KILL);
+        if (trapsNamed
+                && pointsTried.isEmpty()
+                && styles.getOrDefault(Style.CRASH_POINTS.word(), Tally.NONE).rounds() > 1) {
+            return Optional.of("no trap has sprung, so the nodes may not write to their data directory");
+        }
         return !faults.isEmpty() && faultsProved() == 0
                 ? Optional.of("no fault was proved to take effect in a round with a definite verdict")
                 : Optional.empty();

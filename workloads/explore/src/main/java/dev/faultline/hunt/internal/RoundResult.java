@@ -7,6 +7,7 @@ import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.internal.RecordedHistory;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Vacuity;
+import dev.faultline.harness.run.internal.verdict.FailedStartRule;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
@@ -89,8 +90,6 @@ public record RoundResult(
                 .sum();
         boolean unknown = outcome.verdict().equals("unknown");
         List<String> symptoms = Symptoms.of(verdict);
-        boolean unexplained =
-                unknown || (!symptoms.isEmpty() && symptoms.stream().noneMatch(Symptoms::isDeadNode));
         Test test = round.test();
         return new RoundResult(
                 round.number(),
@@ -104,7 +103,7 @@ public record RoundResult(
                 proved(faults, scope),
                 unknown && !faults.faults().isEmpty() && ok < outcome.operations() / 2,
                 checked && round.style() == Style.FAILOVER && missedFailover(faults, folder, test),
-                unexplained && ok > 0 && isSuspicious(faults, verdict),
+                (unknown || !symptoms.isEmpty()) && ok > 0 && isSuspicious(faults, verdict),
                 outcome.command(),
                 null,
                 symptoms,
@@ -145,10 +144,18 @@ public record RoundResult(
         return Vacuity.okDuring(served, faults.faults().get(0)) == 0;
     }
 
+    /** A node that cannot start explains everything else. A fatal line in a log explains only why a node has exited. */
     static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict) {
+        List<String> violated = verdict.findings().stream()
+                .filter(found -> found.verdict().equals("invalid"))
+                .map(VerdictRecord.Found::checker)
+                .toList();
+        if (violated.contains(FailedStartRule.NAME)) {
+            return false;
+        }
         FaultsRecord.Recovery recovery = faults.recovery();
         return (recovery != null && recovery.recoveredAt() == null)
-                || faults.incidents().stream().anyMatch(Watch::isCrash)
+                || (!violated.contains("logs") && faults.incidents().stream().anyMatch(Watch::isCrash))
                 || verdict.findings().stream()
                         .anyMatch(found -> FINAL_READ_CHECKERS.contains(found.checker())
                                 && found.verdict().equals("unknown"));

@@ -1,12 +1,10 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.checkers.sanity.LogPatterns;
-import dev.faultline.harness.run.internal.verdict.FailedStartRule;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.shrink.Harm;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,9 +13,6 @@ public final class Symptoms {
     private static final int CHARS_MAX = 120;
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
     private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
-
-    /** These checkers quote the log of a node that has ended. */
-    private static final Set<String> QUOTING = Set.of("logs", FailedStartRule.NAME);
 
     private Symptoms() {}
 
@@ -41,10 +36,5 @@ public final class Symptoms {
     private static String folded(String line) {
         String text = NUMBERS.matcher(VARYING.matcher(line).replaceAll("#")).replaceAll("#");
         return text.substring(0, Math.min(text.length(), CHARS_MAX)).strip();
-    }
-
-    /** Whether it is about a node that has ended, which explains why the cluster did not recover. */
-    static boolean isDeadNode(String symptom) {
-        return QUOTING.contains(symptom.split(":", 2)[0]);
     }
 }

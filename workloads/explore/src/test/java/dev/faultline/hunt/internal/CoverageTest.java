@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.collections.TotalQueueChecker;
 import dev.faultline.checkers.internal.watch.WatchChecker;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.util.List;
@@ -85,5 +86,31 @@ class CoverageTest {
         HuntRecord record = new Coverage(SCOPE).record(1, "hunt", 1, null, List.of(once));
         assertThat(record.verdict()).isEqualTo("invalid");
         assertThat(HuntText.result(record, false)).anyMatch(line -> line.contains("did not recur in 3 attempts"));
+    }
+
+    @Test
+    void a_fatal_log_line_explains_an_exit_but_not_a_cluster_that_stays_down() {
+        var panic = new VerdictRecord.Found("logs", "invalid", "panic", Map.of());
+        var verdict = new VerdictRecord("invalid", "why", List.of(), List.of(panic), List.of(), Map.of(), 0);
+        List<String> exit = List.of("etcd on n1 had exited at the end, and no fault had killed it");
+        var recovered = new FaultsRecord(List.of(), new FaultsRecord.Recovery(1, 2L, "answers", ""), exit);
+        var down = new FaultsRecord(List.of(), new FaultsRecord.Recovery(1, null, "answers", ""), exit);
+
+        assertThat(RoundResult.isSuspicious(recovered, verdict)).isFalse();
+        assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
+    }
+
+    @Test
+    void a_hunt_that_was_asked_for_disk_faults_does_not_pass_if_no_trap_springs() {
+        Coverage named = new Coverage(Hunts.withTraps(false, TrapEffect.KILL, TrapEffect.LOSE));
+        Coverage byDefault = new Coverage(Hunts.withTraps(false, TrapEffect.KILL));
+        for (int i = 0; i < 2; i++) {
+            RoundResult round = result("register", Style.CRASH_POINTS.word(), "valid", 100, 1);
+            named.add(round);
+            byDefault.add(round);
+        }
+
+        assertThat(named.record(1, "hunt", 1, null, List.of()).sentence()).startsWith("no trap has sprung");
+        assertThat(byDefault.record(1, "hunt", 1, null, List.of()).verdict()).isEqualTo("valid");
     }
 }

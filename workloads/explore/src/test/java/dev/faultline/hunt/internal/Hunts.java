@@ -1,6 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.leader.SingleLeader;
@@ -25,11 +26,27 @@ final class Hunts {
         return scope(List.of(), Map.of(), List.of());
     }
 
+    static Scope withTraps(boolean firstStart, TrapEffect... effects) {
+        Scope base = scope();
+        return new Scope(
+                base.system(),
+                base.checks(),
+                base.faults(),
+                base.targets(),
+                base.nodeCounts(),
+                List.of(),
+                new Scope.Reach(true, List.of(effects), firstStart, Map.of()));
+    }
+
     static RoundResult result(String workload, String verdict, long ok, long kills) {
+        return result(workload, "mix", verdict, ok, kills);
+    }
+
+    static RoundResult result(String workload, String style, String verdict, long ok, long kills) {
         return new RoundResult(
                 1,
                 workload,
-                "mix",
+                style,
                 6,
                 20,
                 verdict,

@@ -17,15 +17,7 @@ class TrapChoiceTest {
     private final Dice dice = new Seed(1).dice();
 
     private static TrapChoice choice(boolean firstStart, TrapEffect... effects) {
-        Scope base = Hunts.scope();
-        return new TrapChoice(new Scope(
-                base.system(),
-                base.checks(),
-                base.faults(),
-                base.targets(),
-                base.nodeCounts(),
-                List.of(),
-                new Scope.Reach(true, List.of(effects), firstStart, Map.of())));
+        return new TrapChoice(Hunts.withTraps(firstStart, effects));
     }
 
     private static Observed seen(Map<String, Long> points, String... sprung) {

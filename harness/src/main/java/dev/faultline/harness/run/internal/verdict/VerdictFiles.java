@@ -18,6 +18,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.time.Clock;
 import java.util.List;
@@ -54,7 +55,8 @@ public final class VerdictFiles {
     private static VerdictRecord explain(StoredRun run, Judgement judgement, FaultsRecord faults, long millis) {
         History history = run.history();
         String claim = run.workload().checker(run.options()).claim();
-        VerdictRecords records = new VerdictRecords(judgement, history, run.earlier(), faults, claim, millis);
+        int crashes = CrashPoints.read(run.folder()).firstStart().size();
+        VerdictRecords records = new VerdictRecords(judgement, history, run.earlier(), faults, crashes, claim, millis);
         if (!(judgement.verdict() instanceof Invalid invalid)) {
             return records.plain();
         }
