@@ -50,6 +50,8 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- Of the JVMs that run tests. They end before compiling with all inlining has paid: on two cores that takes half of their time. -->
     <argLine>-XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</argLine>
+    <!-- JNA, Byte Buddy and Protocol Buffers do what newer JVMs warn of. Java 17 does not know the last option. -->
+    <faultline.noWarnings>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</faultline.noWarnings>
     <!-- Most tests use one core, so a module with many tests sets this to 2. -->
     <faultline.testJvms>1</faultline.testJvms>
     <!-- Unlike skipTests, this leaves the integration tests on. -->
@@ -730,6 +732,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <argLine>${argLine} ${faultline.noWarnings}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${faultline.testJvms}</forkCount>
             <skipTests>${faultline.skipUnitTests}</skipTests>
@@ -759,7 +762,7 @@
             <systemPropertyVariables>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
             </systemPropertyVariables>
-            <argLine>${argLine} "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties"</argLine>
+            <argLine>${argLine} ${faultline.noWarnings} "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties"</argLine>
             <!-- These tests mostly wait. Each JVM has a cluster of its own. -->
             <forkCount>2</forkCount>
           </configuration>

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher on machines that have less than this one, and started in ways in which no terminal starts it. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("regular")
 class LauncherTest {
     @TempDir
     Path folder;
@@ -135,9 +137,10 @@ class LauncherTest {
         assertThat(steps.subList(3, steps.size()))
                 .satisfiesExactly(
                         step -> assertThat(step).isEqualTo("provision"),
-                        step -> assertThat(step).contains(" package -Pcompiled "),
+                        step -> assertThat(step).contains(" package -DexcludedGroups=regular -Pcompiled "),
                         step -> assertThat(step).contains(" verify -Dfaultline.skipUnitTests -Dgroups=smoke "),
                         step -> assertThat(step).startsWith("provision --system "),
+                        step -> assertThat(step).contains(" package -Dgroups=regular -Pcompiled "),
                         step -> assertThat(step)
                                 .contains(" verify -Dfaultline.skipUnitTests -DexcludedGroups=smoke,slow "));
     }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import picocli.CommandLine;
  * Today's commands open what the releases stored. Release 0.1 ran on etcd in containers and in simulation, from the command line, a suite,
  * a nightly run and a trial; releases 0.2 and 0.3 ran in simulation and from Compose files.
  */
+@Tag("regular")
 class StoredByReleaseTest {
     private static final String STALE_READ = "single-leader-register/2026-12-17T21.40.00";
 

@@ -9,8 +9,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "test",
         description = {
-            "Runs Faultline's linters, unit tests and smoke tests.",
-            "The smoke tests run real etcd clusters in Docker. The command sets up Docker and the images first, and"
+            "Runs Faultline's linters and smoke tests.",
+            "The smoke tests are most unit tests, and a few runs of real etcd clusters in Docker. The command sets up Docker and the images first, and"
                     + " lists the slowest test classes at the end."
         },
         mixinStandardHelpOptions = true)
