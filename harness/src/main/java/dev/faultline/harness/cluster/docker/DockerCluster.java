@@ -70,7 +70,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
         this.numbersGiven = count;
         nodes.addAll(AllAtOnce.map(numbers, this::start));
         this.network = ProxiedNetwork.install(nodes, containers.gateway(), ports, kernelClock);
-        if (containers.access() == Access.PORTS) {
+        if (!KernelClock.isShared(nodes.get(0))) {
             kernelClock.compare(nodes.get(0));
         }
     }

@@ -5,6 +5,8 @@ import dev.faultline.harness.net.Delay;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -20,12 +22,27 @@ public final class KernelClock implements Clock {
     /** Clocks of two kernels differ by the time between two boots, those of one kernel by what a busy machine makes of a measurement. */
     private static final Duration SAME_KERNEL = Duration.ofMillis(50);
 
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
     private final Clock machine;
     private volatile long aheadNanos;
 
     /** This machine's clock, until it is {@link #compare compared}. */
     public KernelClock(Clock machine) {
         this.machine = machine;
+    }
+
+    /** Whether the node runs on this machine's kernel. A node of a remote engine does not, even if its address is reachable. */
+    public static boolean isShared(Node node) {
+        return isOwn(node.shell().exec("cat", BOOT_ID.toString()).out());
+    }
+
+    static boolean isOwn(String bootId) {
+        try {
+            return Files.readString(BOOT_ID).strip().equals(bootId.strip());
+        } catch (IOException notLinux) {
+            return false;
+        }
     }
 
     /**

@@ -14,9 +14,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class KernelClockTest {
     private final Clock machine = Clock.system();
@@ -65,5 +70,13 @@ class KernelClockTest {
     @Test
     void on_the_same_kernel_nothing_is_moved() throws IOException {
         assertThat(comparedWith(Duration.ZERO).ahead()).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_node_shares_this_kernel_only_if_it_has_its_boot_id() throws IOException {
+        String own = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
+        assertThat(KernelClock.isOwn(own)).isTrue();
+        assertThat(KernelClock.isOwn(UUID.randomUUID() + "\n")).isFalse();
     }
 }
