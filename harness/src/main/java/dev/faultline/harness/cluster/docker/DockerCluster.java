@@ -69,10 +69,17 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares {
         List<Integer> numbers = IntStream.rangeClosed(1, count).boxed().toList();
         this.numbersGiven = count;
         nodes.addAll(AllAtOnce.map(numbers, this::start));
-        this.network = ProxiedNetwork.install(nodes, containers.gateway(), ports, kernelClock);
+        this.network = ProxiedNetwork.install(nodes, clientAddress(nodes.get(0)), ports, kernelClock);
         if (!KernelClock.isShared(nodes.get(0))) {
             kernelClock.compare(nodes.get(0));
         }
+    }
+
+    /** Connections that are routed to a remote engine keep their own address, instead of coming from the gateway. */
+    private String clientAddress(Node node) {
+        return containers.access() == Access.PORTS || Access.isHere(containers.gateway())
+                ? containers.gateway()
+                : node.shell().exec("printenv", "SSH_CONNECTION").orThrow().split(" ", 2)[0];
     }
 
     static DockerCluster of(
