@@ -52,7 +52,7 @@ public final class Containerized implements BeforeAllCallback, ParameterResolver
         return Optional.empty();
     }
 
-    /** As the system property says, or else the newest on the engine. */
+    /** As the system property says, or else the one that was provisioned last, which may not be the newest of several checkouts. */
     private static Optional<String> image(String kind) {
         String named = System.getProperty("faultline.image." + kind, "");
         if (!named.isBlank()) {
@@ -60,7 +60,8 @@ public final class Containerized implements BeforeAllCallback, ParameterResolver
         }
         return Engine.client().listImagesCmd().exec().stream()
                 .filter(image -> tag(image, kind).isPresent())
-                .max(Comparator.comparing(Image::getCreated))
+                .max(Comparator.comparing((Image image) -> tag(image, "etcd").isPresent())
+                        .thenComparing(Image::getCreated))
                 .flatMap(image -> tag(image, kind));
     }
 
