@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,10 +25,12 @@ final class Harness {
     private final Process process;
     private final Path output;
     private final Path results;
+    private final long startedMillis;
     private boolean logged;
 
-    private Harness(Process process, Path output, Path results) {
-        this.process = process;
+    private Harness(ProcessBuilder builder, Path output, Path results) throws IOException {
+        this.startedMillis = modified(output);
+        this.process = builder.start();
         this.output = output;
         this.results = results;
     }
@@ -53,7 +56,7 @@ final class Harness {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().putAll(environment);
-        return new Harness(builder.start(), output, results);
+        return new Harness(builder, output, results);
     }
 
     /** Starts and waits for the end. */
@@ -143,14 +146,19 @@ final class Harness {
         return Files.readString(output, UTF_8);
     }
 
-    /** The folder of the one run there is. */
+    /** The folder of the first run that this process has stored. After a command such as {@code analyze}, it is an earlier run's. */
     RunFolder folder() throws IOException {
         try (Stream<Path> files = Files.walk(results)) {
             return new RunFolder(files.filter(file -> file.endsWith("test.json"))
+                    .min(Comparator.comparing((Path file) -> modified(file) < startedMillis)
+                            .thenComparingLong(Harness::modified))
                     .map(Path::getParent)
-                    .findFirst()
                     .orElseThrow(() -> new IllegalStateException("no run in " + results)));
         }
+    }
+
+    private static long modified(Path file) {
+        return file.toFile().lastModified();
     }
 
     boolean hasRecorded(String text) throws IOException {
