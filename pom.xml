@@ -46,6 +46,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- Of the JVMs that run tests. They end before compiling with all inlining has paid: on two cores that takes half of their time. -->
@@ -722,7 +723,6 @@
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing</arg>
-              <arg>-Werror</arg>
               <!-- By default the JVM generates code for each shape of string concatenation at its first use, which slows every start. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
