@@ -74,11 +74,12 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                     // A reader of HDFS has met a replica that was made a moment ago, and goes to another.
                     Pattern.compile("The meta file length 0 is less than the expected header length")));
 
-    /** Nobody reads more, and one cause repeats itself. */
     /** The detail of a finding that has one alarming line of each kind. Lines that differ only in numbers are of one kind. */
     public static final String MESSAGES = "messages";
 
     private static final int MESSAGES_MAX = 50;
+
+    /** Nobody reads more, and one cause repeats itself. */
     private static final int LINES_MAX = 20;
 
     /** A longer line is data, not a message; its beginning says enough. */
