@@ -217,7 +217,7 @@ class DiskIT {
     private static String trapped(String trap, String lines, String reaction) {
         return on("cd /data && faultline-disk traps 60000 1 " + trap + " && { sh -c '" + lines
                 + "' 2>/dev/null & } && faultline-disk watch 20000 60000 1 " + trap + " && cd / && " + reaction
-                + " > /dev/null; wait $! && echo done || echo failed");
+                + " > /dev/null; wait $! 2>/dev/null && echo done || echo failed");
     }
 
     @Test
