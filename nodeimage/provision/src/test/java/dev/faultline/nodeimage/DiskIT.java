@@ -130,6 +130,12 @@ class DiskIT {
     }
 
     @Test
+    void the_first_write_to_a_new_file_can_be_torn() {
+        on("head -c 4096 /dev/zero | tr '\\0' x > /data/new && faultline-disk lose torn 7");
+        assertThat(Long.parseLong(on("stat -c %s /data/new"))).isPositive().isLessThan(4096);
+    }
+
+    @Test
     void what_is_asked_to_be_slow_or_to_fail_is_and_nothing_after_it_is_cleared() {
         String timed = "s=$(date +%s%N); sync /data/f; echo $((($(date +%s%N)-s)/1000000))";
         on("printf 1 > /data/f && faultline-disk slow 0 0 300");

@@ -107,6 +107,7 @@ void durable_entry(struct inode *dir, const char *name, struct inode *inode);
 off_t bytes_dirty(void);
 bool crosses_sector(const struct unsynced_write *write);
 struct inode *tearable(struct unsynced_write *write);
+int name_file_to_tear(void);
 off_t bytes_used(void);
 const char *below(const char *path);
 uint64_t draw(uint64_t *seed);

@@ -253,8 +253,10 @@ int lose(FILE *out, bool torn, uint64_t seed) {
         return IMPOSSIBLE;
     }
     struct inode *root = root_inode();
+    int failed = torn ? name_file_to_tear() : 0;
     tell(out, volatile_dir, root, "");
-    int failed = torn ? tear(out, seed) : 0;
+    if (torn && !failed)
+        failed = tear(out, seed);
     inode_forget_all();
     clear(volatile_dir);
     struct stat st;

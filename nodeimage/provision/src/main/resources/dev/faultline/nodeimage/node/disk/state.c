@@ -345,11 +345,12 @@ bool crosses_sector(const struct unsynced_write *write) {
 struct search {
     struct inode *inode;
     struct unsynced_write write;
+    bool also_new;
 };
 
 static void last_tearable(struct inode *inode, void *with) {
     struct search *search = with;
-    if (inode->gone || inode->names == 0)
+    if (inode->gone || (inode->names == 0 && !search->also_new))
         return;
     for (int i = 0; i < inode->write_count; i++)
         if (crosses_sector(&inode->writes[i])
@@ -365,6 +366,13 @@ struct inode *tearable(struct unsynced_write *write) {
     for_each_inode(last_tearable, &search);
     *write = search.write;
     return search.inode;
+}
+
+/* A write to a new file can be torn too, if the journal had stored the file's name when the power failed. */
+int name_file_to_tear(void) {
+    struct search search = {.also_new = true};
+    for_each_inode(last_tearable, &search);
+    return search.inode != NULL && search.inode->names == 0 ? sync_names() : 0;
 }
 
 static off_t used_below(int fd) {
