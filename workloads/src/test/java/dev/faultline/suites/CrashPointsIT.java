@@ -141,6 +141,19 @@ class CrashPointsIT {
                 .containsExactly("kill n1", "kill n2", "kill n3");
     }
 
+    /** The server passes its readiness check, but refuses every write from the hundredth on until it is restarted. */
+    private static final String STOPS_WRITING = "[ -e started ] || { touch started; (until redis-cli info commandstats"
+            + " | grep -Eq 'sadd:calls=[0-9]{3}'; do sleep 0.1; done; redis-cli config set min-replicas-to-write 1) & }";
+
+    @Test
+    void the_final_restart_does_not_cure_an_outage_unseen() throws Exception {
+        assertThat(run(2, "run " + SHORT + " --time-limit=8 --final-restart", system(STOPS_WRITING))
+                        .verdict()
+                        .sentence())
+                .contains(
+                        "the system did not serve again within the recovery time of 10 s, so the final restart of db");
+    }
+
     @Test
     void a_rapid_run_does_not_pass_a_node_that_exits_by_itself_after_its_restart() throws Exception {
         String exitsOnce = "echo >> starts; [ $$(wc -l < starts) != 2 ] || { (sleep 3; redis-cli shutdown) & }";

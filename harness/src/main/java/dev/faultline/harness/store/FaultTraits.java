@@ -59,6 +59,8 @@ public record FaultTraits(
         String failing = "(?i)input/output error|transport endpoint is not connected";
         String damaged = "(?i)(crc|checksum)[ a-z]*mismatch|corrupt|unexpected EOF|file size too small|invalid database"
                 + "|fatal error: fault|unexpected fault address";
-        return List.of("flip", "truncate").contains(shape) ? List.of(full, failing, damaged) : List.of(full, failing);
+        return List.of("flip", "truncate", "lie").contains(shape)
+                ? List.of(full, failing, damaged)
+                : List.of(full, failing);
     }
 }

@@ -91,7 +91,9 @@ public final class DiskFault implements FaultKind {
 
     @Override
     public List<String> expectedLogLines(String shape) {
-        return DAMAGING.contains(shape) ? List.of(FULL, FAILING, DAMAGED) : List.of(FULL, FAILING);
+        return DAMAGING.contains(shape) || shape.equals("lie")
+                ? List.of(FULL, FAILING, DAMAGED)
+                : List.of(FULL, FAILING);
     }
 
     @Override

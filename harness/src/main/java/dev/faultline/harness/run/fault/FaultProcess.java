@@ -168,6 +168,15 @@ public final class FaultProcess {
         return new Overtime(load, timeLimit.toNanos(), -1, needed.or(gradual), false);
     }
 
+    /**
+     * Makes the final restarts wait until clients are served, because a restart would cure an outage before any rule has seen it.
+     *
+     * @param served is asked on the fault thread, with the time since the cluster has recovered
+     */
+    public void restartsOnlyIf(Predicate<Duration> served) {
+        pacer.restartsOnlyIf(served);
+    }
+
     /** Records something that did not go as planned, which makes the run unknown. */
     public void addIncident(String sentence) {
         records.fail(sentence);

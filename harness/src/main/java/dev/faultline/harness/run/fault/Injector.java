@@ -139,7 +139,7 @@ final class Injector {
 
     private String injectFinal(Scheduled restart) {
         if (!pacer.awaitFinalRestart()) {
-            return restart.name() + " left out: the cluster has not recovered";
+            return restart.name() + " left out: the cluster does not serve again";
         }
         inspectBefore(restart, clock.now());
         List<String> leaders = field.leaders(topology);

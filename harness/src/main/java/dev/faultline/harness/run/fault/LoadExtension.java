@@ -11,6 +11,7 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
+import dev.faultline.harness.store.internal.LoadRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * twice the time limit, and the recovery time for each final restart. It has state, and runs on the scheduler's thread.
  */
 public final class LoadExtension {
-    /** How the name of a missing final restart begins. */
-    public static final String FINAL_RESTART = "the final restart of ";
-
     private final FaultPlan plan;
     private final Injector injector;
     private final FaultRecords records;
@@ -85,7 +83,7 @@ public final class LoadExtension {
         plan.faults().stream()
                 .filter(isFinal)
                 .forEach(entry -> requested.put(
-                        FINAL_RESTART
+                        LoadRecord.FINAL_RESTART
                                 + String.join(" ", ((Scheduled) entry).fault().targets()),
                         List.of(entry.number())));
     }

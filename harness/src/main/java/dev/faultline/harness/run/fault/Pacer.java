@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Knows which nodes are hit, and with {@code --rapid} decides how long a random fault waits. A node counts as hit from its fault
@@ -25,10 +26,11 @@ final class Pacer {
     private final Pace pace;
     private final FaultPlan plan;
     private final Duration recoveryTime;
-    private boolean stuck;
     private final ActiveFaults active;
     private final RecoveryWatch recovery;
     private final BooleanSupplier interrupted;
+    private volatile Predicate<Duration> served = waited -> true;
+    private boolean stuck;
 
     /** @param interrupted whether a triggered fault needs the fault thread, or the run is being stopped */
     Pacer(
@@ -73,6 +75,7 @@ final class Pacer {
     /**
      * Waits until the cluster is fit for this fault. Half of the kills and partitions come at once, in the middle of the recovery.
      * The other half wait until the nodes answer and have had time for some writes. Other kinds need a recovered cluster for their proof.
+     * With traps, every random fault waits for the recovery, because a node would otherwise rarely reach the calls at its end.
      *
      * @return false if the fault must be left out
      */
@@ -83,13 +86,13 @@ final class Pacer {
         active.starting.review();
         boolean robust = next.ofKind().processEffect() == ProcessEffect.KILLED
                 || next.ofKind().blocksLinks();
-        if (robust && next.seed().fork("at once").dice().below(2) == 0) {
+        if (robust && !pace.traps() && next.seed().fork("at once").dice().below(2) == 0) {
             return true;
         }
         if (!active.isEmpty()) {
             return robust;
         }
-        boolean fit = (robust && !isLimited()) ? awaitAnswers(deadline) : awaitRecovery(deadline);
+        boolean fit = (robust && !isLimited() && !pace.traps()) ? awaitAnswers(deadline) : awaitRecovery(deadline);
         return fit && awaitGap();
     }
 
@@ -116,8 +119,21 @@ final class Pacer {
 
     /** A restart shows what is wrong on a node's disk only if the node has first caught up in memory. */
     boolean awaitFinalRestart() {
-        stuck = stuck || !awaitRecovery(clock.now() + recoveryTime.toNanos());
+        long deadline = clock.now() + recoveryTime.toNanos();
+        stuck = stuck || !awaitRecovery(deadline) || !awaitService(deadline);
         return !stuck && awaitGap();
+    }
+
+    /** See {@link FaultProcess#restartsOnlyIf}. */
+    void restartsOnlyIf(Predicate<Duration> condition) {
+        served = condition;
+    }
+
+    private boolean awaitService(long deadline) {
+        long recovered = clock.now();
+        BooleanSupplier over =
+                () -> served.test(Duration.ofNanos(clock.now() - recovered)) || interrupted.getAsBoolean();
+        return Await.until(clock.field().clock(), left(deadline), PACE, over) || served.test(recoveryTime);
     }
 
     /** Returns false if the cluster had not recovered when the wait had to end. */
@@ -137,10 +153,14 @@ final class Pacer {
         Field field = clock.field();
         Set<String> silent = new TreeSet<>(recovery.awaited());
         silent.retainAll(field.cluster().names());
-        Await.until(field.clock(), left(deadline), PACE, () -> {
-            silent.removeIf(node -> !interrupted.getAsBoolean()
-                    && field.system().ready(field.cluster().node(node)));
+        Set<String> restarted = active.starting.names();
+        Await.until(field.clock(), left(deadline), StartingNodes.pace(field, PACE), () -> {
             active.starting.review();
+            // A starting node is being asked already. Once it has answered, the next kill cannot hide its exit.
+            silent.removeIf(node -> !interrupted.getAsBoolean()
+                    && !active.starting.names().contains(node)
+                    && (restarted.contains(node)
+                            || field.system().ready(field.cluster().node(node))));
             return silent.isEmpty() || interrupted.getAsBoolean();
         });
         return silent.isEmpty();

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class StartingNodes {
     private static final Logger LOG = LoggerFactory.getLogger(StartingNodes.class);
     private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration COSTLY_PACE = Duration.ofMillis(400);
     private static final int STARTS_MAX = 5;
 
     private final Field field;
@@ -39,6 +40,11 @@ final class StartingNodes {
     StartingNodes(Field field, Watch watch) {
         this.field = field;
         this.watch = watch;
+    }
+
+    /** The pause between two looks at a starting node. A check that starts a program takes the processor from the node that it waits for. */
+    static Duration pace(Field field, Duration usual) {
+        return field.system().healthApart().isZero() ? usual : COSTLY_PACE;
     }
 
     Set<String> names() {
@@ -61,7 +67,7 @@ final class StartingNodes {
         Runnable awaitAnswer = () -> start.answered = Await.until(
                         field.clock(),
                         field.timeout(field.system().restartsWithin()),
-                        PACE,
+                        pace(field, PACE),
                         () -> starts.get(name) != start || answers(node))
                 && starts.get(name) == start;
         Daemons.create("start of " + name, awaitAnswer).start();

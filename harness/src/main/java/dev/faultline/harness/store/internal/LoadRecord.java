@@ -25,6 +25,9 @@ public record LoadRecord(
     /** The step of the history that waits for recovery before a closing load. The step {@code recover} ends that load. */
     public static final String RESUME = "resume";
 
+    /** How the name of a missing final restart begins. */
+    public static final String FINAL_RESTART = "the final restart of ";
+
     public LoadRecord {
         missingFaults = missingFaults == null ? List.of() : List.copyOf(missingFaults);
         kinds = kinds == null ? null : List.copyOf(kinds);

@@ -15,6 +15,9 @@ import java.util.Map;
 public record Loss(long bytes, long differing, int files, int names, long tornBytes, long tornOf) {
     public static final Loss NONE = new Loss(0, 0, 0, 0, 0, 0);
 
+    private static final String TORN_KEPT = "tornBytesKept";
+    private static final String TORN_WRITTEN = "tornBytesWritten";
+
     /** Reads what {@code faultline-disk lose} printed. */
     public static Loss parse(String printed) {
         Loss sum = NONE;
@@ -56,14 +59,27 @@ public record Loss(long bytes, long differing, int files, int names, long tornBy
         return tornBytes > 0 && tornBytes < tornOf;
     }
 
+    /** The same for a loss of which only the {@link #numbers} were stored. */
+    public static boolean isTorn(Map<String, Object> numbers) {
+        return numbers.get(TORN_KEPT) instanceof Number kept
+                && numbers.get(TORN_WRITTEN) instanceof Number written
+                && new Loss(0, 0, 0, 0, kept.longValue(), written.longValue()).torn();
+    }
+
     public Map<String, Object> numbers() {
         return Map.of(
-                "bytesLost", bytes,
-                "bytesThatDiffer", differing,
-                "filesWithLoss", files,
-                "namesLost", names,
-                "tornBytesKept", tornBytes,
-                "tornBytesWritten", tornOf);
+                "bytesLost",
+                bytes,
+                "bytesThatDiffer",
+                differing,
+                "filesWithLoss",
+                files,
+                "namesLost",
+                names,
+                TORN_KEPT,
+                tornBytes,
+                TORN_WRITTEN,
+                tornOf);
     }
 
     @Override

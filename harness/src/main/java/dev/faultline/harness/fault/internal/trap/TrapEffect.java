@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public enum TrapEffect {
     KILL("kill", "%s was killed before %s"),
     LOSE("lose", "%s lost power before %s"),
-    TORN("torn", "%s lost power before %s, tearing a write"),
+    TORN("torn", "%s lost power before %s, which can tear a write"),
     /** A file's name is durable only once its directory was synced, which is all that POSIX promises. */
     LOSE_STRICT("lose-strict", "%s lost power before %s, under strict rules for directories"),
     EIO("eio", "on %s, %s failed with an I/O error"),

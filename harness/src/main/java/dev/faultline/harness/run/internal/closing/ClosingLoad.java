@@ -102,7 +102,7 @@ public final class ClosingLoad implements Generator {
     }
 
     /** Must be told of every completion of the run. */
-    public void countCompletion(Invocation invocation, long nanos, Completion completion) {
+    public synchronized void countCompletion(Invocation invocation, long nanos, Completion completion) {
         if (!counts(invocation)) {
             return;
         }
@@ -137,11 +137,21 @@ public final class ClosingLoad implements Generator {
     }
 
     /**
+     * Whether every kind of operation is served again since the last heal. Any thread may ask while the load runs.
+     *
+     * @param patient whether a kind that was rarely sent, or whose requests are still open, counts as not served
+     */
+    public synchronized boolean isServed(boolean patient) {
+        tally.healedAt(healedAt());
+        return !tally.isLate() && tally.awaited(patient).isEmpty();
+    }
+
+    /**
      * The kinds of operation for which a closing load is needed. To be asked once, when the load has ended.
      *
      * @param clients what the clients see at that moment
      */
-    public List<String> awaited(Context clients) {
+    public synchronized List<String> awaited(Context clients) {
         tally.healedAt(healedAt());
         exhausted = operations.next(clients) instanceof Next.Done;
         deadline = clients.now() + recoveryNanos;

@@ -88,13 +88,18 @@ public final class ServiceTally {
      * @param patient whether to wait for kinds against which nothing speaks but that they were rarely sent
      */
     List<String> awaited(boolean patient) {
-        return kinds.values().stream().anyMatch(KindTally::isLate)
+        return isLate()
                 ? List.of()
                 : served().filter(kind -> patient
                                 ? !kind.getValue().isShown()
                                 : kind.getValue().state() == State.NOT_SERVED)
                         .map(Map.Entry::getKey)
                         .toList();
+    }
+
+    /** Whether a kind has stayed unserved for longer than the system may take to recover. */
+    boolean isLate() {
+        return kinds.values().stream().anyMatch(KindTally::isLate);
     }
 
     /** Every kind that was served at some time. */

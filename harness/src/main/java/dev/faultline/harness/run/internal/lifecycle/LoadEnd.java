@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * {@link ClosingLoad} until the system is seen to serve again.
  */
 final class LoadEnd {
+    /** A request that hangs is counted as failed this long after its timeout at the latest. */
+    private static final Duration TO_COUNT = Duration.ofSeconds(2);
+
     private final Test test;
     private final FaultProcess faults;
     private final Progress progress;
@@ -64,11 +67,16 @@ final class LoadEnd {
                 ? null
                 : new ClosingLoad(test.workload(), all, test.clientShape(), faults.times(), test.recoveryTime());
         operations = closing == null ? all : closing.operations();
+        ClosingLoad load = closing;
+        if (load != null) {
+            Duration patience = test.opTimeout().plus(TO_COUNT);
+            faults.restartsOnlyIf(waited -> load.isServed(waited.compareTo(patience) < 0));
+        }
     }
 
     private void announce(List<String> missing) {
         Duration limit = test.shape().timeLimit();
-        if (missing.stream().allMatch(word -> word.startsWith(LoadExtension.FINAL_RESTART))) {
+        if (missing.stream().allMatch(word -> word.startsWith(LoadRecord.FINAL_RESTART))) {
             progress.step("extended", "the load goes on for the final restart", limit.toMillis());
             return;
         }

@@ -1,8 +1,11 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.LoadRecord;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The rule that the requested faults were injected. */
@@ -16,12 +19,26 @@ final class MissingFaults {
         if (none) {
             return check(run.test(), run.faults());
         }
-        return missing.isEmpty()
-                ? List.of()
-                : List.of(new Result.Doubt(
-                        Cause.FAULT_MISSING,
-                        "these faults were requested, but could not be injected within twice the time limit: "
-                                + String.join(", ", missing)));
+        List<String> restarts = missing.stream()
+                .filter(word -> word.startsWith(LoadRecord.FINAL_RESTART))
+                .toList();
+        List<String> others =
+                missing.stream().filter(word -> !restarts.contains(word)).toList();
+        List<Result> doubts = new ArrayList<>();
+        if (!restarts.isEmpty()) {
+            doubts.add(new Result.Doubt(
+                    Cause.OUTAGE_AFTER_FAULTS,
+                    "the system did not serve again within the recovery time of "
+                            + Amounts.plain(run.test().recoveryTimeSeconds()) + " s, so " + restarts.get(0)
+                            + " was left out"));
+        }
+        if (!others.isEmpty()) {
+            doubts.add(new Result.Doubt(
+                    Cause.FAULT_MISSING,
+                    "these faults were requested, but could not be injected within twice the time limit: "
+                            + String.join(", ", others)));
+        }
+        return doubts;
     }
 
     static List<Result> check(TestRecord test, FaultsRecord faults) {

@@ -28,6 +28,9 @@ public final class Results {
     /** The finding that holds all doubts. */
     static final String PROOF = "proof";
 
+    /** The detail of that finding which marks an outage after the faults. A run that is INVALID lists no such cause. */
+    public static final String OUTAGE = "outage after the faults";
+
     private static final int DOUBTS_IN_SENTENCE = 5;
 
     private final List<Result> results;
@@ -49,6 +52,9 @@ public final class Results {
         List<String> doubts = all(Doubt.class).map(Doubt::sentence).toList();
         Map<String, Object> details = new LinkedHashMap<>(proof.details());
         details.put("causes", doubts);
+        if (all(Doubt.class).anyMatch(doubt -> doubt.cause() == Cause.OUTAGE_AFTER_FAULTS)) {
+            details.put(OUTAGE, true);
+        }
         return new Finding(PROOF, doubts.isEmpty() ? Verdict.valid() : Verdict.unknown(joined(doubts)), details);
     }
 
