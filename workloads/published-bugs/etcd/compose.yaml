@@ -28,3 +28,4 @@ x-faultline:
   peer-ports: 2380
   leader: {url: "http://{host}:2379/metrics", holds: etcd_server_is_leader 1}
   data: /data
+  guarantees: {variables: {SNAPSHOT_COUNT: [100, 1000]}}

@@ -99,7 +99,17 @@ public record Guarantees(
                         && faults.stream().noneMatch(word -> word.startsWith(TRAP))
                 ? new Scope.Reach(false, List.of(), false, Map.of())
                 : reach(system, trial, provider, leftOut);
-        return new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
+        Scope scope = new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
+        for (AllowedFault fault : allowed) {
+            if (reach.realTime()
+                    && fault.lasts()
+                    && scope.damageable(fault.word(), sizes.get(0)).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--faults: " + fault.word()
+                                + " hits the same node throughout a round, so it needs a target other than a follower or a link");
+            }
+        }
+        return scope;
     }
 
     private Scope.Reach reach(

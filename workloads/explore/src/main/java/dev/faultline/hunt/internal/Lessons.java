@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What earlier rounds have shown about the settings that this system needs. */
 final class Lessons {
@@ -19,6 +20,10 @@ final class Lessons {
     private static final int PROMISING_ROUNDS = 6;
     private static final int SETBACKS_MAX = 4;
     private static final int INTERVAL_FACTOR_MAX = 4;
+    private static final int TIME_FACTOR_MAX = 4;
+
+    /** A round with fewer crashes has spent most of its time on creating its cluster and on its last recovery. */
+    private static final int CRASHES_PER_ROUND = 6;
 
     private final Map<String, Integer> setbacks = new HashMap<>();
     private final Map<String, Integer> intervalFactors = new HashMap<>();
@@ -30,6 +35,7 @@ final class Lessons {
 
     private Duration age = AGE_MIN;
     private Duration failoverHold;
+    private int timeFactor = 1;
 
     Lessons(SystemUnderTest system) {
         failoverHold = Collections.max(List.of(HOLD_MIN, system.usualFaultHold().orElse(HOLD_MIN)));
@@ -51,9 +57,25 @@ final class Lessons {
             int factor = intervalFactors.getOrDefault(result.style(), 1);
             intervalFactors.put(result.style(), Math.min(INTERVAL_FACTOR_MAX, factor + 1));
         }
+        long faults = result.faultsProved().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        if (crashesOften(result.style()) && result.ok() > 0 && faults < CRASHES_PER_ROUND) {
+            timeFactor = Math.min(TIME_FACTOR_MAX, timeFactor + 1);
+        }
         if (result.missedFailover()) {
             failoverHold = Collections.min(List.of(HOLD_MAX, failoverHold.plusSeconds(failoverHold.toSeconds() / 2)));
         }
+    }
+
+    private static boolean crashesOften(String style) {
+        return Stream.of(Style.CRASHES, Style.CRASH_POINTS, Style.TRIGGERS)
+                .anyMatch(one -> one.word().equals(style));
+    }
+
+    /** The factor for the length of a round in real time. It grows if the system restarts so slowly that few crashes fit into one. */
+    int timeFactor(Style style) {
+        return crashesOften(style.word()) ? timeFactor : 1;
     }
 
     /** How long a fault must last for the other nodes to take over. It grows whenever they did not. */

@@ -1,5 +1,8 @@
 package dev.faultline.hunt.internal;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.faultline.harness.fault.internal.trap.Loss;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -56,12 +59,9 @@ public record Observed(
                 : faults.faults().get(0).injectStart() / 1_000_000;
         List<String> sprung = new ArrayList<>();
         for (Window window : faults.faults()) {
-            FaultsRecord.Proof proof = window.proof();
-            if (proof != null && proof.proved()) {
-                TrapEffect.ofShape(window.shape())
-                        .ifPresent(effect -> sprung.add(
-                                effect.word() + " " + proof.measurements().get(CrashPoints.MEASUREMENT)));
-            }
+            effect(window)
+                    .ifPresent(effect -> sprung.add(effect.word() + " "
+                            + requireNonNull(window.proof()).measurements().get(CrashPoints.MEASUREMENT)));
         }
         return new Observed(
                 seen.underLoad().stream().collect(Collectors.toMap(CrashPoints.Seen::point, CrashPoints.Seen::calls)),
@@ -72,6 +72,17 @@ public record Observed(
                         .anyMatch(one -> one.point().startsWith("create ")
                                 && one.firstMillis() > WARM_MILLIS
                                 && one.firstMillis() < firstFault));
+    }
+
+    /** What a trap was proved to do. One that found no write to tear was a plain power failure. */
+    static Optional<TrapEffect> effect(Window window) {
+        FaultsRecord.Proof proof = window.proof();
+        return proof == null || !proof.proved()
+                ? Optional.empty()
+                : TrapEffect.ofShape(window.shape())
+                        .map(effect -> effect == TrapEffect.TORN && !Loss.isTorn(proof.measurements())
+                                ? TrapEffect.LOSE
+                                : effect);
     }
 
     private static Map<String, Long> phrases(Path logs) {

@@ -1,14 +1,12 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.fault.Aim;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,45 +33,32 @@ record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
                 .with(Setting.TARGETS, mix.targets())
                 .with(Setting.RAPID, true)
                 .with(Setting.TRAP, traps)
-                .with(
-                        Setting.FINAL_RESTART,
-                        disks && !scope.hittable(load.get(Setting.NODES)).isEmpty());
+                .with(Setting.FINAL_RESTART, disks && mayRestartAll(load.get(Setting.NODES)));
         return style != Style.AGED
-                ? settings
+                ? settings.with(Setting.TIME_LIMIT, mix.time().multipliedBy(lessons.timeFactor(style)))
                 : settings.with(Setting.FIRST_FAULT, lessons.age())
                         .with(Setting.TIME_LIMIT, lessons.age().plus(mix.time()));
     }
 
+    private boolean mayRestartAll(int nodes) {
+        return (scope.mayKillAny() || scope.reach().traps().stream().anyMatch(TrapEffect::crashes))
+                && !scope.hittable(nodes).isEmpty();
+    }
+
     /** A system claims to survive lasting damage only on a minority, so all of it hits the same node in a round. */
     private List<String> atOneNode(List<String> words, int nodes, Dice dice) {
-        List<String> lasting = scope.faults().stream()
-                .filter(AllowedFault::lasts)
-                .map(AllowedFault::word)
-                .toList();
-        List<String> names = NodeNames.of(nodes);
-        Topology topology = scope.system().topology(names);
-        List<String> order = dice.shuffled(names).stream()
-                .filter(node ->
-                        topology.groupOf(node).map(Topology.Group::hasData).orElse(true))
-                .toList();
+        List<String> order = dice.shuffled(NodeNames.of(nodes));
         return words.stream()
                 .map(word -> Stream.of(word.split("\\+", -1))
-                        .map(part -> lasting.contains(part) ? aimed(part, order, topology, names) : part)
+                        .map(part -> AllowedFault.lasts(part) ? aimed(part, order) : part)
                         .collect(Collectors.joining("+")))
                 .toList();
     }
 
-    /** The fault at the first of these nodes that its own target, or else the hunt's targets, allow. */
-    private String aimed(String word, List<String> order, Topology topology, List<String> names) {
-        String[] parts = word.split("@", 2);
-        List<Aim> aims = (parts.length == 2 ? List.of(parts[1]) : scope.targets())
-                .stream()
-                        .flatMap(target -> Aim.named("--faults", target, topology, names).stream())
-                        .toList();
-        return order.stream()
-                .filter(node -> aims.stream().anyMatch(aim -> aim.admits(Set.of(node))))
-                .findFirst()
-                .map(node -> parts[0] + "@" + node)
-                .orElse(word);
+    /** The fault at the first of these nodes that it may hit. */
+    private String aimed(String word, List<String> order) {
+        List<String> allowed = scope.damageable(word, order.size());
+        return word.split("@", 2)[0] + "@"
+                + order.stream().filter(allowed::contains).findFirst().orElseThrow();
     }
 }

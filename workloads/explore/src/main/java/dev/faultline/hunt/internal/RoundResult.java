@@ -3,11 +3,11 @@ package dev.faultline.hunt.internal;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.fault.Watch;
-import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.internal.RecordedHistory;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Vacuity;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
+import dev.faultline.harness.run.internal.verdict.Results;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param faultsProved by allowed kind of fault, how many were proved to have taken effect
  * @param starved whether the run was inconclusive because too little succeeded among its faults
  * @param missedFailover whether a long fault ended before the remaining majority served any client
- * @param suspicious whether a node crashed by itself, the cluster did not recover, or its final reads failed, differed
- *     or were incomplete
+ * @param suspicious whether a node crashed by itself, the cluster did not recover or serve again, or its final reads
+ *     failed, differed or were incomplete
  * @param run the run's directory; null if it was not kept
  * @param undecided whether the workload's own checker came to no result
  * @param symptoms what is wrong with an invalid round, in words that other rounds share
@@ -121,10 +121,7 @@ public record RoundResult(
     private static Map<String, Long> proved(FaultsRecord faults, Scope scope) {
         Map<String, Long> proved = new TreeMap<>();
         for (Window window : faults.faults()) {
-            if (window.proof() != null && window.proof().proved()) {
-                TrapEffect.ofShape(window.shape())
-                        .ifPresent(effect -> proved.merge(Scope.Reach.word(effect), 1L, Long::sum));
-            }
+            Observed.effect(window).ifPresent(effect -> proved.merge(Scope.Reach.word(effect), 1L, Long::sum));
             for (AllowedFault fault : scope.faults()) {
                 if (window.proof() != null && window.proof().proved() && fault.covers(window.kind(), window.shape())) {
                     proved.merge(fault.word(), 1L, Long::sum);
@@ -144,7 +141,10 @@ public record RoundResult(
         return Vacuity.okDuring(served, faults.faults().get(0)) == 0;
     }
 
-    /** A node that cannot start explains everything else. A fatal line in a log explains only why a node has exited. */
+    /**
+     * A node that cannot start explains everything else. A fatal line in a log explains only why a node has exited. A node that refuses
+     * damaged data explains why the cluster stays incomplete, but not why no node could be read.
+     */
     static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict) {
         List<String> violated = verdict.findings().stream()
                 .filter(found -> found.verdict().equals("invalid"))
@@ -153,12 +153,25 @@ public record RoundResult(
         if (violated.contains(FailedStartRule.NAME)) {
             return false;
         }
+        if (faults.faults().stream().anyMatch(RoundResult::wasRefused)) {
+            return verdict.findings().stream().limit(1).anyMatch(RoundResult::lacksFinalReads);
+        }
         FaultsRecord.Recovery recovery = faults.recovery();
         return (recovery != null && recovery.recoveredAt() == null)
                 || (!violated.contains("logs") && faults.incidents().stream().anyMatch(Watch::isCrash))
                 || verdict.findings().stream()
-                        .anyMatch(found -> FINAL_READ_CHECKERS.contains(found.checker())
-                                && found.verdict().equals("unknown"));
+                        .anyMatch(found ->
+                                lacksFinalReads(found) || found.details().containsKey(Results.OUTAGE));
+    }
+
+    private static boolean wasRefused(Window fault) {
+        return Scope.AllowedFault.lasts(fault.kind() + ":" + fault.shape())
+                && fault.injectEnd() != null
+                && fault.healEnd() == null;
+    }
+
+    private static boolean lacksFinalReads(VerdictRecord.Found found) {
+        return FINAL_READ_CHECKERS.contains(found.checker()) && found.verdict().equals("unknown");
     }
 
     boolean isConclusive() {

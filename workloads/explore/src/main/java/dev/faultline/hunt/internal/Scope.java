@@ -1,10 +1,13 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.resolve.TimingOptions;
+import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -13,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -89,6 +93,27 @@ public record Scope(
                 .findFirst();
     }
 
+    /** Whether the system claims to tolerate a kill of any node that the targets allow, and not only one such as {@code kill@app}. */
+    boolean mayKillAny() {
+        return faults.stream().anyMatch(fault -> fault.word().matches("kill(:[^@]*)?"));
+    }
+
+    /** The nodes with data that this fault may hit whichever node leads, by its own target or else by those of the hunt. */
+    List<String> damageable(String word, int nodes) {
+        String[] parts = word.split("@", 2);
+        List<String> names = NodeNames.of(nodes);
+        Topology topology = system.topology(names);
+        List<Aim> aims = (parts.length == 2 ? List.of(parts[1]) : targets)
+                .stream()
+                        .flatMap(target -> Aim.named("--faults", target, topology, names).stream())
+                        .toList();
+        return names.stream()
+                .filter(node ->
+                        topology.groupOf(node).map(Topology.Group::hasData).orElse(true))
+                .filter(node -> aims.stream().anyMatch(aim -> aim.admits(Set.of(node))))
+                .toList();
+    }
+
     /**
      * A workload whose guarantee the system claims.
      *
@@ -119,6 +144,10 @@ public record Scope(
     public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
         /** Whether its damage stays after the heal, so that several such faults could ruin a majority. */
         boolean lasts() {
+            return lasts(word);
+        }
+
+        static boolean lasts(String word) {
             return word.matches("disk:(flip|truncate|lie)(@.*)?");
         }
 

@@ -51,7 +51,7 @@ enum Style {
             case TRIGGERS ->
                 realTime
                                 && mayHitAny(scope)
-                                && scope.kill().isPresent()
+                                && scope.mayKillAny()
                                 && !scope.system().logs().isEmpty()
                         ? weight
                         : 0;

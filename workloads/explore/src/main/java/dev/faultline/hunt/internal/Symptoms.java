@@ -30,7 +30,8 @@ public final class Symptoms {
                 ? messages.stream().map(message -> folded(String.valueOf(message)))
                 : Harm.of(found).words().stream().sorted();
         List<String> named = words.map(word -> found.checker() + ": " + word).toList();
-        return named.isEmpty() ? Stream.of(found.checker()) : named.stream();
+        // The checker's bare name, if passed to --known, would match all its other symptoms too.
+        return named.isEmpty() ? Stream.of(found.checker() + ": violation") : named.stream();
     }
 
     private static String folded(String line) {

@@ -3,13 +3,8 @@ package dev.faultline.hunt.internal;
 import static dev.faultline.hunt.internal.Hunts.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.checkers.collections.TotalQueueChecker;
-import dev.faultline.checkers.internal.watch.WatchChecker;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.store.FaultsRecord;
-import dev.faultline.harness.store.VerdictRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,23 +43,6 @@ class CoverageTest {
                 .isEqualTo("unknown");
     }
 
-    private static boolean isSuspicious(String undecidedChecker, String... incidents) {
-        var found = new VerdictRecord.Found(undecidedChecker, "unknown", "why", Map.of());
-        return RoundResult.isSuspicious(
-                new FaultsRecord(List.of(), new FaultsRecord.Recovery(1, 2L, "answers", ""), List.of(incidents)),
-                new VerdictRecord("unknown", "why", List.of(), List.of(found), List.of(), Map.of(), 0));
-    }
-
-    @Test
-    void missing_events_or_messages_and_a_crash_without_a_fault_are_suspicious() {
-        assertThat(isSuspicious(new WatchChecker().name())).isTrue();
-        assertThat(isSuspicious(new TotalQueueChecker().name())).isTrue();
-        assertThat(isSuspicious("proof", "etcd on n1 had exited at the end, and no fault had killed it"))
-                .isTrue();
-        assertThat(isSuspicious("proof", "the harness could not inject: no leader"))
-                .isFalse();
-    }
-
     @Test
     void a_failover_that_never_happened_is_reported() {
         Coverage coverage = new Coverage(SCOPE);
@@ -86,18 +64,6 @@ class CoverageTest {
         HuntRecord record = new Coverage(SCOPE).record(1, "hunt", 1, null, List.of(once));
         assertThat(record.verdict()).isEqualTo("invalid");
         assertThat(HuntText.result(record, false)).anyMatch(line -> line.contains("did not recur in 3 attempts"));
-    }
-
-    @Test
-    void a_fatal_log_line_explains_an_exit_but_not_a_cluster_that_stays_down() {
-        var panic = new VerdictRecord.Found("logs", "invalid", "panic", Map.of());
-        var verdict = new VerdictRecord("invalid", "why", List.of(), List.of(panic), List.of(), Map.of(), 0);
-        List<String> exit = List.of("etcd on n1 had exited at the end, and no fault had killed it");
-        var recovered = new FaultsRecord(List.of(), new FaultsRecord.Recovery(1, 2L, "answers", ""), exit);
-        var down = new FaultsRecord(List.of(), new FaultsRecord.Recovery(1, null, "answers", ""), exit);
-
-        assertThat(RoundResult.isSuspicious(recovered, verdict)).isFalse();
-        assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
     }
 
     @Test

@@ -51,7 +51,13 @@ class FindingsTest {
                         new Found("stats", "valid", "", Map.of()),
                         invalid("set", "", Map.of("lost", 3, "unexpected", 0)),
                         invalid("linearizable", "key 7 is not linearizable", Map.of())))
-                .containsExactly("watch: bookmarkable", "watch: reliable", "set: lost", "linearizable");
+                .containsExactly("watch: bookmarkable", "watch: reliable", "set: lost", "linearizable: violation");
+    }
+
+    @Test
+    void a_known_symptom_without_a_name_does_not_hide_the_other_symptoms_of_its_checker() {
+        Findings findings = new Findings(symptoms(invalid("set", "a read went back", Map.of("lost", 0))));
+        assertThat(findings.isKnown("set: lost")).isFalse();
     }
 
     @Test

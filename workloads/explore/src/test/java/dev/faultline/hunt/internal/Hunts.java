@@ -27,7 +27,10 @@ final class Hunts {
     }
 
     static Scope withTraps(boolean firstStart, TrapEffect... effects) {
-        Scope base = scope();
+        return inRealTime(scope(), firstStart, effects);
+    }
+
+    static Scope inRealTime(Scope base, boolean firstStart, TrapEffect... effects) {
         return new Scope(
                 base.system(),
                 base.checks(),

@@ -105,6 +105,19 @@ class PlannerTest {
     }
 
     @Test
+    void a_kill_that_is_allowed_for_one_node_only_reaches_no_other_by_a_trigger_or_a_final_restart() {
+        List<List<String>> anywhere =
+                plan(Hunts.inRealTime(Hunts.scope(List.of(), Map.of(), List.of("kill", "disk:slow")), false), 1);
+        List<List<String>> aimed =
+                plan(Hunts.inRealTime(Hunts.scope(List.of(), Map.of(), List.of("kill@n1", "disk:slow")), false), 1);
+
+        assertThat(anywhere)
+                .anyMatch(round -> round.contains("--trap"))
+                .anyMatch(round -> round.contains("--final-restart"));
+        assertThat(aimed).noneMatch(round -> round.contains("--trap") || round.contains("--final-restart"));
+    }
+
+    @Test
     void a_missed_failover_lengthens_the_faults() {
         assertThat(time(plan(SCOPE, 1), 1, "--fault-hold")).hasSeconds(10);
         RoundResult missed = Hunts.troubled("failover", false, true, false);
@@ -116,6 +129,18 @@ class PlannerTest {
         RoundResult starved = Hunts.troubled("crashes", true, false, false);
         assertThat(time(plan(SCOPE, 1, starved), 0, "--fault-interval"))
                 .isEqualTo(time(plan(SCOPE, 1), 0, "--fault-interval").multipliedBy(2));
+    }
+
+    @Test
+    void a_cluster_that_restarts_slowly_is_kept_for_longer() {
+        Scope real = Hunts.withTraps(false);
+        RoundResult few = Hunts.result("register", "crashes", "valid", 100, 2);
+        RoundResult many = Hunts.result("register", "crashes", "valid", 100, 13);
+
+        assertThat(time(plan(real, 1, many), 0, "--time-limit")).hasSeconds(30);
+        assertThat(time(plan(real, 1, few), 0, "--time-limit")).hasSeconds(60);
+        assertThat(time(plan(real, 1, few, few, few, few, few), 0, "--time-limit"))
+                .hasSeconds(120);
     }
 
     @Test

@@ -1,0 +1,108 @@
+package dev.faultline.hunt.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.collections.TotalQueueChecker;
+import dev.faultline.checkers.internal.watch.WatchChecker;
+import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.run.internal.verdict.Results;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.VerdictRecord;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RoundResultTest {
+    private static final FaultsRecord.Recovery RECOVERED = new FaultsRecord.Recovery(1, 2L, "answers", "");
+    private static final FaultsRecord.Recovery DOWN = new FaultsRecord.Recovery(1, null, "answers", "");
+
+    private static boolean isSuspicious(String undecidedChecker, String... incidents) {
+        var found = new VerdictRecord.Found(undecidedChecker, "unknown", "why", Map.of());
+        return RoundResult.isSuspicious(
+                new FaultsRecord(List.of(), RECOVERED, List.of(incidents)),
+                new VerdictRecord("unknown", "why", List.of(), List.of(found), List.of(), Map.of(), 0));
+    }
+
+    @Test
+    void missing_events_or_messages_and_a_crash_without_a_fault_are_suspicious() {
+        assertThat(isSuspicious(new WatchChecker().name())).isTrue();
+        assertThat(isSuspicious(new TotalQueueChecker().name())).isTrue();
+        assertThat(isSuspicious("proof", "etcd on n1 had exited at the end, and no fault had killed it"))
+                .isTrue();
+        assertThat(isSuspicious("proof", "the harness could not inject: no leader"))
+                .isFalse();
+    }
+
+    @Test
+    void a_fatal_log_line_explains_an_exit_but_not_a_cluster_that_stays_down() {
+        var panic = new VerdictRecord.Found("logs", "invalid", "panic", Map.of());
+        var verdict = new VerdictRecord("invalid", "why", List.of(), List.of(panic), List.of(), Map.of(), 0);
+        List<String> exit = List.of("etcd on n1 had exited at the end, and no fault had killed it");
+        var recovered = new FaultsRecord(List.of(), RECOVERED, exit);
+        var down = new FaultsRecord(List.of(), DOWN, exit);
+
+        assertThat(RoundResult.isSuspicious(recovered, verdict)).isFalse();
+        assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
+    }
+
+    private static VerdictRecord verdict(String word, VerdictRecord.Found... findings) {
+        return new VerdictRecord(word, "why", List.of(), List.of(findings), List.of(), Map.of(), 0);
+    }
+
+    private static Window disk(String shape, boolean healed, Map<String, Object> measured) {
+        return new Window(
+                "F1",
+                "disk",
+                shape,
+                shape,
+                List.of("n1"),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                1,
+                2L,
+                3L,
+                healed ? (Long) 4L : null,
+                1,
+                new FaultsRecord.Proof(true, 2, 3, "held", "held", measured),
+                null,
+                null,
+                null);
+    }
+
+    @Test
+    void an_outage_after_the_faults_is_suspicious_also_beside_a_violation() {
+        var faults = new FaultsRecord(List.of(), RECOVERED, List.of());
+        var outage = new VerdictRecord.Found("proof", "unknown", "why", Map.of(Results.OUTAGE, true));
+        var stale = new VerdictRecord.Found("linearizable", "invalid", "why", Map.of());
+
+        assertThat(RoundResult.isSuspicious(faults, verdict("unknown", outage))).isTrue();
+        assertThat(RoundResult.isSuspicious(faults, verdict("invalid", stale, outage)))
+                .isTrue();
+    }
+
+    @Test
+    void a_node_may_refuse_damaged_data_if_the_others_can_be_read() {
+        var refused = new FaultsRecord(List.of(disk("flip", false, Map.of())), DOWN, List.of());
+        var accepted = new FaultsRecord(List.of(disk("flip", true, Map.of())), DOWN, List.of());
+        var powerFailure = new FaultsRecord(List.of(disk("lose", false, Map.of())), DOWN, List.of());
+        var read = verdict("unknown", new VerdictRecord.Found("set", "valid", "", Map.of()));
+        var unread = verdict("unknown", new VerdictRecord.Found("set", "unknown", "no final read", Map.of()));
+
+        assertThat(RoundResult.isSuspicious(refused, read)).isFalse();
+        assertThat(RoundResult.isSuspicious(refused, unread)).isTrue();
+        assertThat(RoundResult.isSuspicious(accepted, read)).isTrue();
+        assertThat(RoundResult.isSuspicious(powerFailure, read)).isTrue();
+    }
+
+    @Test
+    void a_trap_that_found_no_write_to_tear_counts_as_a_plain_power_failure() {
+        assertThat(Observed.effect(disk("trap-torn", true, new Loss(900, 900, 1, 0, 512, 900).numbers())))
+                .contains(TrapEffect.TORN);
+        assertThat(Observed.effect(disk("trap-torn", true, new Loss(90, 90, 1, 0, 0, 0).numbers())))
+                .contains(TrapEffect.LOSE);
+    }
+}
