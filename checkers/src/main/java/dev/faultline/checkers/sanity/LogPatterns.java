@@ -71,6 +71,10 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                             "FATAL: {2}(?:(?:streaming replication receiver \\S+ )?could not connect to the primary"
                                     + "|could not (?:start WAL streaming|(?:receive|send) .{0,60}(?:WAL stream|primary))"
                                     + "|highest timeline \\d+ of the primary|canceling authentication)"),
+                    // And a login that it refuses, as when the sessions of clients that timed out fill its slots.
+                    Pattern.compile("FATAL: {1,2}(?:sorry, too many clients|too many connections for "
+                            + "|remaining connection slots are reserved|number of requested standby connections exceeds"
+                            + "|\\S+ authentication failed for user)"),
                     // A reader of HDFS has met a replica that was made a moment ago, and goes to another.
                     Pattern.compile("The meta file length 0 is less than the expected header length")));
 

@@ -59,6 +59,10 @@ class LogPatternsTest {
                 "WARN  DataNode - The meta file length 0 is less than the expected header length 7, indicating the meta file is corrupt",
                 "2026-11-22 10:00:00 UTC [12] FATAL:  terminating connection due to unexpected postmaster exit",
                 "2026-11-22 10:00:00 UTC [12] FATAL:  connection to client lost",
+                "2026-11-22 10:00:00 UTC [12] FATAL:  sorry, too many clients already",
+                "2026-11-22 10:00:00 UTC [12] FATAL:  too many connections for role \"app\"",
+                "2026-11-22 10:00:00 UTC [12] FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute",
+                "2026-11-22 10:00:00 UTC [12] FATAL:  password authentication failed for user \"app\"",
                 "{\"level\":\"warn\",\"msg\":\"lost leader\",\"panicked\":0}",
             })
     void theMereWordDoesNot(String line) {
