@@ -117,6 +117,14 @@ public final class ProxiedNetwork extends ProbedNetwork
         return ProxyPlan.published(ports);
     }
 
+    /**
+     * Lets the nodes connect to each other directly, for a run without network faults. A proxy accepts a connection even if the port
+     * behind it is closed, which some systems take for a failure of that peer.
+     */
+    public void bypassProxiesBetweenNodes() {
+        AllAtOnce.each(nodes, ProxiedNode::bypassProxiesToPeers);
+    }
+
     /** Takes a node in that has come during the run, before a system is started on it. Fingerprints of the others change. */
     public synchronized void join(Node newcomer) {
         List<Node> others = nodes.stream().map(ProxiedNode::node).toList();

@@ -85,6 +85,10 @@ final class ProxiedNode {
         });
     }
 
+    void bypassProxiesToPeers() {
+        restore(Rules.bypass());
+    }
+
     private List<ProxyPlan.Spec> planPeer(Node peer) {
         return plan.addPeer(peer.name(), peer.address(), peer.portsOr(ports).peer());
     }

@@ -82,6 +82,11 @@ final class Rules {
         return text.append("COMMIT\n").toString();
     }
 
+    /** Lets all connections to peers but those of the probe pass no proxy. */
+    static String bypass() {
+        return "*nat\n-I %s -p tcp ! --dport %d -j RETURN\nCOMMIT\n".formatted(PEERS, ProxyPlan.PROBE_PORT);
+    }
+
     static String cut(Collection<Drop> drops) {
         return mangle(drops.stream().map(drop -> "-A " + drop.rule()).toList());
     }

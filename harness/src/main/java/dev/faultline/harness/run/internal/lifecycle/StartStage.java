@@ -1,7 +1,9 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Scheduled;
@@ -12,6 +14,8 @@ import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.settings.Setting;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +35,9 @@ public record StartStage(RunContext run, List<Participant> participants) {
         Test test = run.test;
         long began = run.clock.nanos();
         Cluster cluster = field.cluster();
+        if (hitsOnlyProcessesRapidly() && cluster.network() instanceof ProxiedNetwork network) {
+            network.bypassProxiesBetweenNodes();
+        }
         boolean disks = DiskFault.in(test.plan());
         if (disks) {
             NodeDisk.mount(cluster, test.system());
@@ -56,6 +63,16 @@ public record StartStage(RunContext run, List<Participant> participants) {
         run.progress.step(
                 "system", test.system().name() + " " + version + " is ready on every node", run.millisSince(began));
         checkClient(run.entry(cluster).get(0));
+    }
+
+    /** Such a run restarts nodes all the time, so a proxy that hides their closed ports would delay many elections. */
+    private boolean hitsOnlyProcessesRapidly() {
+        Test test = run.test;
+        List<String> kinds = new ArrayList<>(List.of("kill", "pause", "disk"));
+        test.system().actions().forEach(action -> kinds.add(action.name()));
+        return test.settings().get(Setting.RAPID)
+                && run.provider.offers(Capability.LOCAL_CONTAINERS)
+                && test.plan().faults().stream().allMatch(entry -> kinds.contains(entry.kind()));
     }
 
     private static boolean needsStrictDirectories(PlanEntry entry) {
