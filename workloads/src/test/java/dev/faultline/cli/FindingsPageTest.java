@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The findings page is the output of {@code list --found}, without the commands of the weaknesses. Its last section is written by hand. */
+/** The findings page is the output of {@code list --found}, without the commands of the weaknesses. Its last two sections are written by hand. */
 class FindingsPageTest {
     private static final String NOTE =
-            "\n\n<!-- FindingsPageTest generates this page, except for its last section, from the matrix.txt files. -->\n\n";
+            "\n\n<!-- FindingsPageTest generates this page, except for its last two sections, from the matrix.txt files. -->\n\n";
 
     private final String found =
             String.join("\n", Terminal.run("list", "--found").out());

@@ -181,8 +181,10 @@ final class Planner {
     private TestSettings settings(Check check, Style style, int turn, Dice dice) {
         TestSettings load = Load.of(check, style, turn, scope, lessons, dice).applyTo(tests.common());
         FaultMix mix = FaultMix.of(style, turn, scope, lessons, dice);
-        return scope.reach().realTime()
-                ? new RealTimeRound(scope, lessons, traps).settings(style, mix, load, dice)
-                : mix.applyTo(load);
+        if (!scope.reach().realTime()) {
+            return mix.applyTo(load);
+        }
+        TestSettings real = new RealTimeRound(scope, lessons, traps).settings(style, mix, load, dice);
+        return DURABLE.contains(check.name()) ? RealTimeRound.withTimeToReadAll(real) : real;
     }
 }

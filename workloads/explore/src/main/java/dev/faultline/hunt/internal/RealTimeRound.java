@@ -1,17 +1,22 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds to a round what only a hunt in real time does: a rapid pace, traps, ageing and a final restart. */
 record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
+    private static final int READ_PER_SECOND = 2500;
+    private static final int READ_SECONDS_MAX = 10;
+
     TestSettings settings(Style style, FaultMix mix, TestSettings load, Dice dice) {
         List<String> traps = switch (style) {
             case CRASH_POINTS -> choice.atPoints(dice);
@@ -34,10 +39,26 @@ record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
                 .with(Setting.RAPID, true)
                 .with(Setting.TRAP, traps)
                 .with(Setting.FINAL_RESTART, disks && mayRestartAll(load.get(Setting.NODES)));
-        return style != Style.AGED
-                ? settings.with(Setting.TIME_LIMIT, mix.time().multipliedBy(lessons.timeFactor(style)))
-                : settings.with(Setting.FIRST_FAULT, lessons.age())
-                        .with(Setting.TIME_LIMIT, lessons.age().plus(mix.time()));
+        if (style == Style.AGED) {
+            return settings.with(Setting.FIRST_FAULT, lessons.age())
+                    .with(Setting.TIME_LIMIT, lessons.age().plus(mix.time()));
+        }
+        // A longer round sends no more operations, so that its history stays as easy to check.
+        int factor = lessons.timeFactor(style);
+        return settings.with(Setting.TIME_LIMIT, mix.time().multipliedBy(factor))
+                .with(
+                        Setting.RATE,
+                        Pacing.constant(Math.ceil(load.get(Setting.RATE).first() / factor)));
+    }
+
+    /** The same settings with a timeout in which all clients can read everything that the round has written. */
+    static TestSettings withTimeToReadAll(TestSettings settings) {
+        double written = settings.get(Setting.RATE).first()
+                * settings.get(Setting.TIME_LIMIT).toSeconds();
+        Duration needed = Duration.ofSeconds(Math.min(READ_SECONDS_MAX, (long) Math.ceil(written / READ_PER_SECOND)));
+        return needed.compareTo(settings.get(Setting.OP_TIMEOUT)) > 0
+                ? settings.with(Setting.OP_TIMEOUT, needed)
+                : settings;
     }
 
     private boolean mayRestartAll(int nodes) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Seed;
@@ -141,6 +142,26 @@ class PlannerTest {
         assertThat(time(plan(real, 1, few), 0, "--time-limit")).hasSeconds(60);
         assertThat(time(plan(real, 1, few, few, few, few, few), 0, "--time-limit"))
                 .hasSeconds(120);
+    }
+
+    @Test
+    void a_longer_round_sends_no_more_operations() {
+        RoundResult few = Hunts.result("register", "crashes", "valid", 100, 2);
+        assertThat(plan(Hunts.withTraps(false), 1).get(0)).containsSequence("--rate", "490");
+        assertThat(plan(Hunts.withTraps(false), 1, few).get(0)).containsSequence("--rate", "245");
+    }
+
+    @Test
+    void the_final_reads_of_a_large_round_get_more_time() {
+        TestSettings small = TestSettings.DEFAULTS
+                .withText(Setting.RATE, "60")
+                .withText(Setting.TIME_LIMIT, "30s")
+                .withText(Setting.OP_TIMEOUT, "2s");
+        assertThat(RealTimeRound.withTimeToReadAll(small).get(Setting.OP_TIMEOUT))
+                .hasSeconds(2);
+        assertThat(RealTimeRound.withTimeToReadAll(small.withText(Setting.RATE, "490"))
+                        .get(Setting.OP_TIMEOUT))
+                .hasSeconds(6);
     }
 
     @Test
