@@ -14,14 +14,14 @@ final class MissingFaults {
 
     static List<Result> check(StoredRun run) {
         List<String> missing = run.load().missingFaults();
-        boolean none = run.faults().faults().isEmpty()
-                && CrashPoints.read(run.folder()).firstStart().isEmpty();
-        if (none) {
-            return check(run.test(), run.faults());
-        }
         List<String> restarts = missing.stream()
                 .filter(word -> word.startsWith(LoadRecord.FINAL_RESTART))
                 .toList();
+        boolean none = run.faults().faults().isEmpty()
+                && CrashPoints.read(run.folder()).firstStart().isEmpty();
+        if (none && restarts.isEmpty()) {
+            return check(run.test(), run.faults());
+        }
         List<String> others =
                 missing.stream().filter(word -> !restarts.contains(word)).toList();
         List<Result> doubts = new ArrayList<>();
