@@ -130,8 +130,12 @@ class DiskIT {
     }
 
     @Test
-    void the_first_write_to_a_new_file_can_be_torn() {
-        on("head -c 4096 /dev/zero | tr '\\0' x > /data/new && faultline-disk lose torn 7");
+    void the_first_write_to_a_new_file_can_be_torn_unless_directories_are_strict() {
+        String tear = "head -c 4096 /dev/zero | tr '\\0' x > /data/new && faultline-disk lose torn 7";
+        on(tear);
+        assertThat(on("ls /data")).isEmpty();
+
+        on("faultline-disk journal && " + tear);
         assertThat(Long.parseLong(on("stat -c %s /data/new"))).isPositive().isLessThan(4096);
     }
 
