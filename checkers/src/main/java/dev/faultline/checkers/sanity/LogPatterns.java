@@ -73,7 +73,7 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                                     + "|highest timeline \\d+ of the primary|canceling authentication)"),
                     // And a login that it refuses, as when the sessions of clients that timed out fill its slots.
                     Pattern.compile("FATAL: {1,2}(?:sorry, too many clients|too many connections for "
-                            + "|remaining connection slots are reserved|number of requested standby connections exceeds"
+                            + "|remaining connection slots are reserved"
                             + "|\\S+ authentication failed for user)"),
                     // A reader of HDFS has met a replica that was made a moment ago, and goes to another.
                     Pattern.compile("The meta file length 0 is less than the expected header length")));

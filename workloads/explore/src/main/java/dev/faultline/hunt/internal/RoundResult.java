@@ -143,7 +143,7 @@ public record RoundResult(
 
     /**
      * A node that cannot start explains everything else. A fatal line in a log explains only why a node has exited. A node that refuses
-     * damaged data explains why the cluster stays incomplete, but not why no node could be read.
+     * damaged data explains why the cluster stays incomplete, but not why another node has crashed or none could be read.
      */
     static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict) {
         List<String> violated = verdict.findings().stream()
@@ -153,12 +153,20 @@ public record RoundResult(
         if (violated.contains(FailedStartRule.NAME)) {
             return false;
         }
-        if (faults.faults().stream().anyMatch(RoundResult::wasRefused)) {
-            return verdict.findings().stream().limit(1).anyMatch(RoundResult::lacksFinalReads);
+        List<String> refusing = faults.faults().stream()
+                .filter(RoundResult::wasRefused)
+                .flatMap(fault -> fault.targets().stream())
+                .toList();
+        boolean crashed = !violated.contains("logs")
+                && faults.incidents().stream()
+                        .filter(Watch::isCrash)
+                        .anyMatch(crash -> refusing.stream().noneMatch(node -> crash.contains(" on " + node + " ")));
+        if (!refusing.isEmpty()) {
+            return crashed || verdict.findings().stream().limit(1).anyMatch(RoundResult::lacksFinalReads);
         }
         FaultsRecord.Recovery recovery = faults.recovery();
         return (recovery != null && recovery.recoveredAt() == null)
-                || (!violated.contains("logs") && faults.incidents().stream().anyMatch(Watch::isCrash))
+                || crashed
                 || verdict.findings().stream()
                         .anyMatch(found ->
                                 lacksFinalReads(found) || found.details().containsKey(Results.OUTAGE));

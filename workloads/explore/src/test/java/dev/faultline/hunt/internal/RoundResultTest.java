@@ -99,6 +99,18 @@ class RoundResultTest {
     }
 
     @Test
+    void a_node_that_refuses_damaged_data_does_not_excuse_the_crash_of_another() {
+        List<Window> flip = List.of(disk("flip", false, Map.of()));
+        var read = verdict("unknown", new VerdictRecord.Found("set", "valid", "", Map.of()));
+        var own = new FaultsRecord(flip, DOWN, List.of("etcd on n1 was not running after its restart after F1"));
+        var other =
+                new FaultsRecord(flip, DOWN, List.of("etcd on n2 had exited at the end, and no fault had killed it"));
+
+        assertThat(RoundResult.isSuspicious(own, read)).isFalse();
+        assertThat(RoundResult.isSuspicious(other, read)).isTrue();
+    }
+
+    @Test
     void a_trap_that_found_no_write_to_tear_counts_as_a_plain_power_failure() {
         assertThat(Observed.effect(disk("trap-torn", true, new Loss(900, 900, 1, 0, 512, 900).numbers())))
                 .contains(TrapEffect.TORN);

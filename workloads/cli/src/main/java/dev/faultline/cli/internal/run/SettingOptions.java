@@ -147,7 +147,7 @@ final class SettingOptions {
                 flag(
                         Setting.FINAL_RESTART,
                         "Kills and restarts every node before the final reads, so that they show what is on the disks."
-                                + " The nodes restart together if --targets allows that."),
+                                + " The nodes restart together if --targets allows that. The run is UNKNOWN unless the system serves before then."),
                 flag(
                         Setting.RAPID,
                         "Lets a fault come before the cluster has recovered from the last one. A node counts as hit until then,"
