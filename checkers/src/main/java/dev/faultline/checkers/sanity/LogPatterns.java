@@ -167,7 +167,7 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
         }
     }
 
-    /** Checks the log of each node, given by node name as its lines in order. */
+    /** Checks logs, each given as its lines in order. A log is named after its node, or {@code NODE/FILE}. */
     public Finding find(Map<String, ? extends Iterable<String>> logs) {
         List<Line> found = new ArrayList<>();
         Map<String, String> messages = new LinkedHashMap<>();
@@ -194,7 +194,10 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
         }
         Verdict verdict = found.isEmpty() ? Verdict.valid() : new Invalid(new Alarms(found, total));
         Map<String, Object> details = new LinkedHashMap<>();
-        details.put("nodes", logs.size());
+        details.put("nodes", (int) logs.keySet().stream()
+                .map(name -> name.split("/", 2)[0])
+                .distinct()
+                .count());
         details.put("lines", read);
         if (!messages.isEmpty()) {
             details.put(MESSAGES, List.copyOf(messages.values()));

@@ -111,6 +111,14 @@ class LogPatternsTest {
     }
 
     @Test
+    void aNodeWithTwoLogsCountsOnce() {
+        Finding finding = LogPatterns.DEFAULT.find(
+                Map.of("n1/server.log", List.of("ready"), "n1/jobs.log", List.of("done"), "n2/server.log", List.of()));
+
+        assertThat(finding.details()).containsEntry("nodes", 2).containsEntry("lines", 2L);
+    }
+
+    @Test
     void aFloodIsCountedButNotKept() {
         Finding finding = LogPatterns.DEFAULT.find(Map.of("n1", Collections.nCopies(5_000, "panic: again")));
 
