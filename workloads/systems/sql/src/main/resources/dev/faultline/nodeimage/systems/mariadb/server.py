@@ -1,6 +1,10 @@
 """The MariaDB server of this node."""
 from mysqld import Mysqld, sql
 
+# A server refuses clients until its agent has given it a role. Before that, it may have commits that no other server has.
+REFUSE_CLIENTS = "--max-user-connections=-1"
+ADMIT_CLIENTS = "SET GLOBAL max_user_connections = @@max_connections"
+
 
 def number(gtid):
     return int(gtid.rpartition("-")[2] or 0)
@@ -12,12 +16,12 @@ def position():
 
 class Server(Mysqld):
     def __init__(self, arguments, semi_sync):
-        super().__init__("mariadb", ["mariadbd", "--skip-slave-start", *arguments])
+        super().__init__("mariadb", ["mariadbd", "--skip-slave-start", REFUSE_CLIENTS, *arguments])
         self.semi_sync = int(semi_sync)
 
     def lead(self):
         sql("STOP SLAVE", "RESET SLAVE ALL")
-        sql(f"SET GLOBAL rpl_semi_sync_master_enabled = {self.semi_sync}", "SET GLOBAL read_only = 0")
+        sql(f"SET GLOBAL rpl_semi_sync_master_enabled = {self.semi_sync}", "SET GLOBAL read_only = 0", ADMIT_CLIENTS)
 
     def follow(self, primary):
         sql(
@@ -27,6 +31,7 @@ class Server(Mysqld):
             f"CHANGE MASTER TO MASTER_HOST = '{primary}', MASTER_USER = 'replica', MASTER_USE_GTID = slave_pos,"
             " MASTER_CONNECT_RETRY = 1, MASTER_HEARTBEAT_PERIOD = 0.5",
             "START SLAVE",
+            ADMIT_CLIENTS,
         )
 
     def keep_following(self):
