@@ -1033,6 +1033,7 @@
                 <configuration>
                   <doclint>none</doclint>   <!-- a slip in a comment keeps nobody from installing -->
                   <detectJavaApiLink>false</detectJavaApiLink>
+                  <legacyMode>true</legacyMode>   <!-- the class path, on which the code runs, instead of the module path -->
                   <quiet>true</quiet>
                 </configuration>
               </execution>
