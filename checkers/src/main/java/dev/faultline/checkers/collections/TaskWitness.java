@@ -70,7 +70,8 @@ public record TaskWitness(int acknowledged, List<Breach> breaches, List<Operatio
     public String summary() {
         return Arrays.stream(Kind.values())
                 .filter(kind -> !ids(kind).isEmpty())
-                .map(kind -> String.format(Locale.ROOT, "%s: %s", kind.words, Ranges.of(ids(kind))))
+                .map(kind ->
+                        String.format(Locale.ROOT, "%,d %s: %s", ids(kind).size(), kind.words, Ranges.of(ids(kind))))
                 .collect(Collectors.joining(
                         "; ", String.format(Locale.ROOT, "of %,d acknowledged tasks, ", acknowledged), ""));
     }

@@ -66,7 +66,7 @@ class TaskCheckerTest {
     @Test
     void an_acknowledged_task_that_no_final_list_has_is_lost() {
         TaskWitness witness = witness(all(submitted(0, 1), submitted(1, 2), listed(0, task(1, "done", 1))));
-        assertThat(witness.summary()).isEqualTo("of 2 acknowledged tasks, lost: 2");
+        assertThat(witness.summary()).isEqualTo("of 2 acknowledged tasks, 1 lost: 2");
         assertThat(witness.story())
                 .containsExactly("process 1 submitted 2, acknowledged; the last final list has no such task");
         assertThat(witness.cited()).extracting(Cited::culprit).containsExactly(false, true);
@@ -79,7 +79,7 @@ class TaskCheckerTest {
                 .containsExactly(
                         "process 0 submitted 1, acknowledged; the last final list has [1 \"running\" 0 \"n1\"]");
         assertThat(witness(all(submitted(0, 1), listed(0, task(1, "done", 0)))).summary())
-                .isEqualTo("of 1 acknowledged tasks, never done: 1");
+                .isEqualTo("of 1 acknowledged tasks, 1 never done: 1");
     }
 
     @Test
@@ -93,7 +93,7 @@ class TaskCheckerTest {
     void a_task_with_two_effects_is_wrong_in_any_list_and_whoever_knows_that_it_was_submitted() {
         assertThat(witness(all(submitted(0, 1), listed(1, task(1, "done", 2)), submitted(0, 3)))
                         .summary())
-                .isEqualTo("of 2 acknowledged tasks, done more than once: 1");
+                .isEqualTo("of 2 acknowledged tasks, 1 done more than once: 1");
         Event[] unknown = {Event.invoke(0, "submit", 1L), Event.info(0, "submit", 1L)};
         assertThat(witness(all(unknown, listed(1, task(1, "done", 2)))).story())
                 .containsExactly("process 1 got the response: [1 \"done\" 2 \"n1\"]");
@@ -113,7 +113,7 @@ class TaskCheckerTest {
     void a_task_whose_submission_failed_or_that_nobody_submitted_must_not_be_there() {
         Event[] failed = {Event.invoke(0, "submit", 1L), Event.fail(0, "submit", 1L)};
         assertThat(witness(all(failed, listed(1, task(1, "done", 1)))).summary())
-                .isEqualTo("of 0 acknowledged tasks, listed although no client had submitted it: 1");
+                .isEqualTo("of 0 acknowledged tasks, 1 listed although no client had submitted it: 1");
         assertThat(witness(all(listed(1, task(9, "submitted", 0)))).breaches()).hasSize(1);
         assertThat(find(all(failed, listed(1))).verdict()).isInstanceOf(Valid.class);
     }

@@ -87,8 +87,8 @@ class TasksOnceTest {
         assertThat(judge(clients()).verdict())
                 .isInstanceOfSatisfying(
                         Invalid.class,
-                        invalid ->
-                                assertThat(invalid.witness().summary()).contains("acknowledged tasks, never done: "));
+                        invalid -> assertThat(invalid.witness().summary())
+                                .containsPattern("acknowledged tasks, [\\d,]+ never done: "));
     }
 
     @Test
