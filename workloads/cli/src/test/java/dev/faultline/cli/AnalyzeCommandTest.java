@@ -99,7 +99,7 @@ class AnalyzeCommandTest {
     void a_run_without_the_log_of_a_node_is_unknown() throws IOException {
         Files.delete(folder.logs("n2").resolve("etcd.log"));
         Terminal.Ended ended = analyze();
-        assertThat(ended.out()).contains("UNKNOWN  no log was collected from n2");
+        assertThat(ended.out()).contains("UNKNOWN  no log, or an empty one, was collected from n2");
         assertThat(ended.code()).isEqualTo(ExitCode.UNKNOWN);
     }
 

@@ -39,6 +39,7 @@ final class Summary {
     private static final Map<String, String> OBSTACLES = Map.of(
             "nothing-tested", "the run could not have shown a violation",
             "fault-missing", "a requested fault was not injected",
+            "disk-unused", "the system did not use the disk that failed",
             "faults-refused", "every fault was refused",
             "no-progress", "the system did not serve during a fault",
             "outage-after-faults", "the system did not serve although no fault was active",

@@ -59,7 +59,7 @@ public final class LogCheck {
                 .toList();
         return without.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no log was collected from " + String.join(" ", without));
+                : Optional.of("no log, or an empty one, was collected from " + String.join(" ", without));
     }
 
     private static List<Path> files(Path logs) throws IOException {

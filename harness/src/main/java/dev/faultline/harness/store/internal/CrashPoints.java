@@ -38,6 +38,11 @@ public record CrashPoints(List<Seen> beforeLoad, List<Seen> underLoad, List<Stri
         return Files.exists(file(folder)) ? Json.read(file(folder), CrashPoints.class) : NONE;
     }
 
+    /** Whether the nodes' disks were asked, and had seen no call that changes a file. */
+    public static boolean isDiskUnused(RunFolder folder) {
+        return Files.exists(file(folder)) && read(folder).equals(NONE);
+    }
+
     public void write(RunFolder folder) {
         Json.write(file(folder), this);
     }

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores which file calls the nodes of a run with disk faults have made. No verdict depends on it, so its failures are only logged. */
+/** Stores which file calls the nodes of a run with disk faults have made. A failure to ask them is only logged. */
 final class PointCensus implements Participant {
     private static final Logger LOG = LoggerFactory.getLogger(PointCensus.class);
 
     private final RunContext run;
     private @Nullable List<Seen> beforeLoad;
+    private boolean failed;
 
     PointCensus(RunContext run) {
         this.run = run;
@@ -32,15 +33,20 @@ final class PointCensus implements Participant {
     @Override
     public void beforeTearDown(Cluster cluster) {
         if (beforeLoad != null) {
-            new CrashPoints(beforeLoad, ask(cluster), run.firstStartFaults).write(run.folder);
+            CrashPoints points = new CrashPoints(beforeLoad, ask(cluster), run.firstStartFaults);
+            // An empty record says that the system never used its disk.
+            if (!failed || !points.equals(CrashPoints.NONE)) {
+                points.write(run.folder);
+            }
         }
     }
 
-    private static List<Seen> ask(Cluster cluster) {
+    private List<Seen> ask(Cluster cluster) {
         try {
             return seen(cluster);
         } catch (RuntimeException e) {
             LOG.warn("the crash points could not be read", e);
+            failed = true;
             return List.of();
         }
     }

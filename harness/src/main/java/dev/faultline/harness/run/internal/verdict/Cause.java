@@ -36,6 +36,8 @@ enum Cause {
     FAULT_WITHOUT_LOAD("Clients must send requests during every fault. Raise --rate or --time-limit. If a fault came"
             + " later than planned, leave more time between the faults in the schedule."),
     FAULT_MISSING("Use a longer --time-limit or a shorter --fault-interval, or request fewer faults."),
+    DISK_UNUSED("Declare the directory in which the system keeps its data. If it keeps its data only in memory, remove"
+            + " the disk faults."),
     FAULT_NOT_PROVED("See the report's fault table for why the fault did not take effect, or remove it from --faults. A"
             + " very short fault may need a longer --fault-hold. The doctor command lists the faults that this machine"
             + " supports."),
@@ -55,7 +57,8 @@ enum Cause {
     UNREAD_REPLIES("Correct the client's declaration so that it covers this reply, and run the test again."),
     OUTAGE_AFTER_FAULTS("The system did not serve although no fault was active. Look in the logs for the cause of the"
             + " errors. If it needs longer to recover, raise --recovery-time."),
-    NO_LOG("Faultline needs the logs of every node. See faultline.log for why they were missing or empty."),
+    NO_LOG("Faultline needs a log from every node. If a server logs nothing, raise its log level. Otherwise see"
+            + " faultline.log for why the log could not be collected."),
     LIVE_CHECK_UNCONFIRMED(
             "Run the test again with --stop-on-violation=no, and please report this as a bug in" + " Faultline."),
     OVERLOAD_UNDECIDED("Begin at a rate that the system can serve, and run longer at that rate after the last burst or"

@@ -8,7 +8,7 @@ import dev.faultline.harness.store.internal.LoadRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rule that the requested faults were injected. */
+/** The rules that the requested faults were injected, and could reach the system. */
 final class MissingFaults {
     private MissingFaults() {}
 
@@ -39,6 +39,17 @@ final class MissingFaults {
                             + String.join(", ", others)));
         }
         return doubts;
+    }
+
+    /** The proof of a failing disk writes a file of its own, so it also succeeds in a directory that the system does not use. */
+    static List<Result> diskWasUsed(StoredRun run) {
+        boolean diskFailed =
+                run.faults().faults().stream().anyMatch(fault -> fault.kind().equals("disk"));
+        return diskFailed && CrashPoints.isDiskUnused(run.folder())
+                ? List.of(new Result.Doubt(
+                        Cause.DISK_UNUSED,
+                        "no node changed a file in its data directory, so a disk fault could not affect the system"))
+                : List.of();
     }
 
     static List<Result> check(TestRecord test, FaultsRecord faults) {

@@ -18,6 +18,7 @@ public final class Rules {
             FaultRules::metLoad,
             ServiceRules::somethingSucceeded,
             MissingFaults::check,
+            MissingFaults::diskWasUsed,
             FaultRules::tookEffect,
             Excuses::refusedFaults,
             ServiceRules::keptServing,

@@ -123,6 +123,7 @@ final class TroubleshootingPage {
             case CHECKER_LIMIT -> "The checker ran out of time or memory.";
             case NEVER_SENT -> "One kind of operation was never tried.";
             case FAULT_MISSING -> "A requested fault was never injected.";
+            case DISK_UNUSED -> "A run with disk faults saw no change in any data directory.";
             case FAULT_NOT_PROVED -> "A fault has no [proof](../faults/kinds.md).";
             case FAULTS_REFUSED -> "Kubernetes refused every fault.";
             case NO_PROGRESS -> "No operation succeeded during a fault that left a quorum.";
