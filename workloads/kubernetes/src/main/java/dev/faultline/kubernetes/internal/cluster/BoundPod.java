@@ -44,6 +44,7 @@ final class BoundPod implements AutoCloseable {
 
     private boolean triedToEquip;
     private boolean equipped;
+    private boolean closed;
 
     /** One start of the main container. */
     private record Incarnation(String id, Tools tools, Optional<SystemUnderTest.Process> process) {}
@@ -65,6 +66,7 @@ final class BoundPod implements AutoCloseable {
         if (equipped) {
             return;
         }
+        requireOpen();
         if (triedToEquip) {
             // Each attempt would leave another ephemeral container in the pod.
             throw new ProviderException("the pod " + name() + " did not get Faultline's tools", null);
@@ -162,6 +164,7 @@ final class BoundPod implements AutoCloseable {
             return Optional.empty();
         }
         if (incarnation == null || !incarnation.id().equals(id.get())) {
+            requireOpen();
             closeIncarnation();
             try {
                 Tools tools = Tools.forProcesses(site, pod, container, id.get());
@@ -261,6 +264,7 @@ final class BoundPod implements AutoCloseable {
     synchronized Shell limitShell() {
         Limited known = limited;
         if (known == null) {
+            requireOpen();
             String id = runningId()
                     .orElseThrow(() -> new IllegalStateException("the container of " + name() + " does not run"));
             known = new Limited(id, Tools.forLimits(site, pod, container, id));
@@ -327,6 +331,13 @@ final class BoundPod implements AutoCloseable {
         image.release();
     }
 
+    /** A slow heal can outlast the run. Tools that it added afterwards would stay in the pod. */
+    private void requireOpen() {
+        if (closed) {
+            throw new ShellException("Faultline has removed its tools from the pod " + name(), null);
+        }
+    }
+
     private void closeIncarnation() {
         Incarnation old = incarnation;
         incarnation = null;
@@ -337,6 +348,7 @@ final class BoundPod implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         Tools mounted = disk;
         try (mounted) {
             image.follow();
