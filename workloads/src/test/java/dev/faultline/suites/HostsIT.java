@@ -123,7 +123,8 @@ class HostsIT {
     void a_harness_that_slept_longer_than_hosts_wait_writes_to_nobodys_data() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("slept"), hosts.options("--time-limit=70"));
-        await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":type :ok"));
+        // Until the first write, the run's copy of the data looks like the owner's.
+        await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":type :ok") && !database.serves());
         run.signal("STOP");
         await().atMost(TO_HEAL).pollInterval(Duration.ofSeconds(1)).until(database::serves);
 
