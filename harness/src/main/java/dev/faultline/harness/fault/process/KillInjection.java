@@ -99,7 +99,8 @@ final class KillInjection implements Injection {
                             next,
                             "newStartTicks",
                             successor == null ? "-" : Long.toString(successor.startTicks())));
-            parts.add("on " + name + ", process " + victim.pid() + " is gone and the new process " + next + outcome);
+            parts.add("on " + name + ", process " + victim.pid() + " is gone and "
+                    + (successor == null ? "its restart was not confirmed" : "the new process " + next + outcome));
         });
         if (field.cluster().virtualTime().isEmpty()) { // the files of a replay must not change
             numbers.put("startupMillis", startup.toMillis());

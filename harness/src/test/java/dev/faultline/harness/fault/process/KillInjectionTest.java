@@ -66,6 +66,8 @@ class KillInjectionTest {
         injection.observe();
         cluster.system.answers = false;
         assertThatThrownBy(injection::heal).hasMessage("staged was started on n1 but does not answer within 20 s");
+        assertThat(injection.evidence().summary())
+                .startsWith("on n1, process 100 is gone and its restart was not confirmed");
     }
 
     @Test
