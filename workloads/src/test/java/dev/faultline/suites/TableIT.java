@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.architecture.Shard;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.table.PublishedBug;
 import dev.faultline.table.Row;
 import dev.faultline.table.Row.Note;
@@ -118,8 +119,13 @@ class TableIT {
                 .map(Long::valueOf)
                 .ifPresent(least ->
                         assertThat(verdict.operations().values()).isNotEmpty().allMatch(counts -> counts.ok() > least));
-        if (row.verdict().equals("invalid")) {
-            assertThat(verdict.violations()).isNotEmpty();
+        Optional<String> cause = row.note(Note.CAUSE);
+        if (cause.isPresent()) {
+            assertThat(verdict.causes()).as(name(row)).extracting(Reason::code).contains(cause.get());
+        } else if (row.verdict().equals("invalid")) {
+            assertThat(verdict.violations())
+                    .as("%s: %s", name(row), verdict.sentence())
+                    .isNotEmpty();
         }
         boolean hasFaults = row.values("--faults").stream().anyMatch(kinds -> !kinds.equals("none"))
                 || !row.values("--schedule").isEmpty();

@@ -42,7 +42,9 @@ public record Row(Matrix.Line line, Map<Note, String> notes) {
         /** How many seeds a nightly run may try before it gives up on the bug. */
         TRIES,
         /** The runs that were made of the bug, such as {@code hit=41 miss=60 fixed=58}, in seconds. */
-        MEASURED;
+        MEASURED,
+        /** The code of a cause that the verdict must have, for a finding that need not show in the operations. */
+        CAUSE;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
