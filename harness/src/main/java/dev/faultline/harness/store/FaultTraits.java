@@ -58,7 +58,8 @@ public record FaultTraits(
         String full = "(?i)no space left on device";
         String failing = "(?i)input/output error|transport endpoint is not connected";
         String damaged = "(?i)(crc|checksum)[ a-z]*mismatch|corrupt|unexpected EOF|file size too small|invalid database"
-                + "|fatal error: fault|unexpected fault address";
+                + "|fatal error: fault|unexpected fault address"
+                + "|\\bproto: |max entry size limit exceeded|cannot be repaired";
         return List.of("flip", "truncate", "lie").contains(shape)
                 ? List.of(full, failing, damaged)
                 : List.of(full, failing);

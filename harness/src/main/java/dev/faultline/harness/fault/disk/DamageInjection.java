@@ -32,7 +32,7 @@ final class DamageInjection implements Injection {
     private static final Duration PACE = Duration.ofMillis(250);
     private static final int LAST_WORDS_MAX = 160;
     private static final int LINES_LOOKED_AT = 2000;
-    private static final Pattern REFUSAL = Pattern.compile("(?i)panic:|fatal error|corrupt|mismatch|unexpected EOF");
+    private static final Pattern REFUSAL = Pattern.compile(DiskFault.DAMAGED + "|panic:|fatal error|mismatch");
 
     private final Field field;
     private final BreakDisk fault;
@@ -153,7 +153,7 @@ final class DamageInjection implements Injection {
         String line = NodeLogs.last(field.system(), field.cluster(), node, LINES_LOOKED_AT).stream()
                 .filter(words -> REFUSAL.matcher(words).find())
                 .reduce((first, second) -> second)
-                .orElse("")
+                .orElse("see its log")
                 .strip();
         return line.length() > LAST_WORDS_MAX ? line.substring(0, LAST_WORDS_MAX) + "..." : line;
     }

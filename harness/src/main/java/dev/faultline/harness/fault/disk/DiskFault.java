@@ -35,10 +35,14 @@ public final class DiskFault implements FaultKind {
      */
     private static final String FAILING = "(?i)input/output error|transport endpoint is not connected";
 
-    /** How stores refuse data that is not what they wrote. */
-    private static final String DAMAGED =
+    /**
+     * How stores refuse data that is not what they wrote. Damage to the length or the encoding of a record is noticed before
+     * its checksum is compared.
+     */
+    static final String DAMAGED =
             "(?i)(crc|checksum)[ a-z]*mismatch|corrupt|unexpected EOF|file size too small|invalid database"
-                    + "|fatal error: fault|unexpected fault address";
+                    + "|fatal error: fault|unexpected fault address"
+                    + "|\\bproto: |max entry size limit exceeded|cannot be repaired";
 
     /** Those that are drawn, after which a system that syncs what it acknowledges has lost nothing. */
     private static final List<String> DRAWN = List.of("lose", "torn", "slow", "eio", "full");

@@ -40,6 +40,12 @@ class LogsOfBrokenDisksTest {
         "kill, nodes, C | etcdmain: walpb: crc mismatch, false",
         "disk, lose, C | etcdmain: walpb: crc mismatch, false",
         "disk, flip, C | etcdmain: walpb: crc mismatch, true",
+        "disk, flip, C | etcdmain: proto: wrong wireType = 2 for field Type, true",
+        "disk, flip, C | etcdmain: proto: Record: illegal tag 0 (wire type 0), true",
+        "disk, flip, C | etcdmain: wal: max entry size limit exceeded, true",
+        "disk, flip, C | etcdserver: read wal error (unexpected block type 6) and cannot be repaired, true",
+        "disk, lose, C | etcdmain: wal: max entry size limit exceeded, false",
+        "disk, torn, C | etcdmain: proto: Record: illegal tag 0 (wire type 0), false",
         "disk, truncate, fatal error: fault, true",
         "disk, flip, panic: index out of range, false",
         "disk, full, panic: no space left on device, true",
@@ -51,7 +57,10 @@ class LogsOfBrokenDisksTest {
     })
     void a_system_may_refuse_only_the_data_that_was_damaged(String kind, String shape, String line, boolean passes) {
         LogPatterns patterns = LogCheck.patterns(faults(kind, shape));
-        assertThat(patterns.find(Map.of("n1/etcd.log", List.of(line))).verdict() instanceof Valid)
+        assertThat(
+                        patterns.find(Map.of("n1/etcd.log", List.of("2026-01-01 00:00:00.000000 " + line)))
+                                        .verdict()
+                                instanceof Valid)
                 .isEqualTo(passes);
     }
 }
