@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,14 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(Containers.class)
 @Tag("slow")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesApiFaultsIT {
     @RegisterExtension
-    static final TestKubernetes KUBERNETES = new TestKubernetes(2);
+    static final TestKubernetes KUBERNETES = new TestKubernetes(1);
 
     private static final Path ETCD = TestKubernetes.EXAMPLES.resolve("etcd");
     private static final Path SHOP = TestKubernetes.EXAMPLES.resolve("shop");
 
-    private static boolean shopLoaded;
+    private static boolean shopBuilt;
 
     @TempDir
     Path directory;
@@ -54,29 +56,16 @@ class KubernetesApiFaultsIT {
     }
 
     private static Path shop() throws IOException, InterruptedException {
-        if (!shopLoaded) {
+        if (!shopBuilt) {
             ShopIT.buildImages();
-            KUBERNETES.load("faultline/shop-app", "faultline/published-mongodb:8.3.7");
-            shopLoaded = true;
+            shopBuilt = true;
         }
+        KUBERNETES.load("faultline/shop-app", "faultline/published-mongodb:8.3.7");
         return SHOP;
     }
 
     private static FaultsRecord.Proof proof(Harness run, int fault) throws IOException {
         return Objects.requireNonNull(run.faults().faults().get(fault).proof(), run.output());
-    }
-
-    @Test
-    void a_disruption_budget_refuses_the_second_eviction_and_a_drain_moves_a_pod() throws Exception {
-        Harness run = run(ETCD, "--time-limit=60 --safety-only", """
-                {"atMillis": 3000, "holdMillis": 2000, "kind": "pod-evict", "targets": ["n1", "n2"]},
-                {"atMillis": 25000, "holdMillis": 2000, "kind": "node-drain", "targets": ["n3"]}""");
-
-        assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(proof(run, 0).measurements()).containsEntry("evicted", 1).containsEntry("refusedByBudget", 1);
-        assertThat(proof(run, 1).summary()).contains("was cordoned", "its successor");
-        assertThat(Kubectl.of(KUBERNETES.cluster()).run("get nodes")).doesNotContain("SchedulingDisabled");
-        assertThat(Files.readString(run.folder().events())).contains("kubernetes:Killing");
     }
 
     @Test
@@ -115,7 +104,7 @@ class KubernetesApiFaultsIT {
         assertThat(proof(run, 1).measurements()).containsEntry("podsDuring", 1);
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{0}")
     @CsvSource({"values.yaml, invalid", "graceful.yaml, valid"})
     void only_the_graceful_shop_drops_no_request_in_a_rolling_restart(String values, String verdict) throws Exception {
         Harness run = run(
@@ -135,6 +124,7 @@ class KubernetesApiFaultsIT {
     }
 
     @Test
+    @Tag("release")
     void the_next_run_removes_what_a_killed_run_has_created_outside_its_namespace() throws Exception {
         Kubectl admin = Kubectl.of(KUBERNETES.cluster());
         Path system = etcd(text -> text + """

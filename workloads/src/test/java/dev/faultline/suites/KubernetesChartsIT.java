@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Containers.class)
 @Tag("slow")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesChartsIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -104,7 +106,7 @@ class KubernetesChartsIT {
         assertThat(stored("events.txt")).contains("BackOff");
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         policy/v1       | policy/v1beta1    | the cluster does not know the kind of PodDisruptionBudget etcd
         serviceName     | serviceNam        | unknown field "spec.serviceNam"
@@ -161,7 +163,7 @@ class KubernetesChartsIT {
                         "networkpolicy.networking.k8s.io/closed"::equals);
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"ed25519", "ec -pkeyopt ec_paramgen_curve:P-256", "rsa:2048"})
     void each_usual_kind_of_client_key_logs_in(String kind) throws Exception {
         String issue =

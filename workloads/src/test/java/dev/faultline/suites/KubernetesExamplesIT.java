@@ -7,7 +7,9 @@ import dev.faultline.nodeimage.provision.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(Containers.class)
 @Tag("slow")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesExamplesIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -29,15 +32,22 @@ class KubernetesExamplesIT {
     Path results;
 
     @BeforeAll
-    static void loadImages() throws IOException, InterruptedException {
+    static void buildImages() throws IOException, InterruptedException {
         assertThat(Harness.lines(TestKubernetes.EXAMPLES.resolve("build-images").toString()))
                 .filteredOn(line -> line.startsWith("sha256:"))
                 .hasSize(2);
-        KUBERNETES.load("faultline/example-autoscaling:1", "faultline/example-scheduler:1");
+    }
+
+    @AfterEach
+    void removeMetricsServer() throws IOException, InterruptedException {
+        Kubectl.of(KUBERNETES.cluster())
+                .run("delete --ignore-not-found -n kube-system apiservice/v1beta1.metrics.k8s.io"
+                        + " deployment/metrics-server service/metrics-server");
     }
 
     private Harness run(int exitCode, String example, String values, String options)
             throws IOException, InterruptedException {
+        KUBERNETES.load("faultline/example-" + example + ":1");
         Path chart = TestKubernetes.EXAMPLES.resolve(example);
         return KUBERNETES.run(
                 results,
@@ -63,7 +73,7 @@ class KubernetesExamplesIT {
                 .contains("web had not reached 2 ready pods");
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{0}")
     @CsvSource({"values.yaml, 0, took effect exactly once", "unfenced.yaml, 1, more than once"})
     void a_task_runs_twice_only_without_fencing(String values, int exitCode, String verdict) throws Exception {
         Harness run = run(

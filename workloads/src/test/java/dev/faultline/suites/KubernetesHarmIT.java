@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The ways in which a run could leave an attached workload broken. */
 @ExtendWith(Containers.class)
 @Tag("slow")
+@Tag("release")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesHarmIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -41,18 +43,9 @@ class KubernetesHarmIT {
     final RunningEtcd etcd = new RunningEtcd(KUBERNETES);
 
     private final Kubectl admin = Kubectl.of(KUBERNETES.cluster());
-    private final List<Harness> started = new ArrayList<>();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void cleanUp() throws IOException, InterruptedException {
-        for (Harness harness : started) {
-            harness.kill();
-        }
-        removePolicy();
-    }
 
     /** Without the liveness probe, which would end a pause. */
     private void startEtcd(UnaryOperator<String> change) throws IOException, InterruptedException {
@@ -62,12 +55,10 @@ class KubernetesHarmIT {
     private Harness attach(Kubectl user, int seconds, String faults) throws IOException {
         Path schedule =
                 Files.writeString(directory.resolve("schedule.json"), "{\"version\": 2, \"faults\": [" + faults + "]}");
-        Harness run = KUBERNETES.start(
+        return KUBERNETES.start(
                 directory,
                 "run --seed=1 --rate=30 --time-limit=" + seconds + " --schedule=" + schedule + " "
                         + etcd.options(user));
-        started.add(run);
-        return run;
     }
 
     private void awaitReadiness(Duration limit, String expected) {
@@ -108,11 +99,12 @@ class KubernetesHarmIT {
             """.formatted(rules, expression, etcd.namespace()));
     }
 
-    private void removePolicy() throws IOException, InterruptedException {
+    @AfterEach
+    void removePolicy() throws IOException, InterruptedException {
         admin.run("delete --ignore-not-found validatingadmissionpolicies,validatingadmissionpolicybindings harm");
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "the harness survives: {0}")
     @ValueSource(booleans = {true, false})
     void a_partition_and_a_pause_end_within_a_minute_after_their_tools_are_killed(boolean harnessSurvives)
             throws Exception {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Containers.class)
 @Tag("slow")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesNewPodsIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -72,7 +74,7 @@ class KubernetesNewPodsIT {
         }
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "the pod keeps its rules: {0}")
     @ValueSource(booleans = {true, false})
     void after_a_deletion_by_hand_the_partition_is_proved_only_if_the_new_pod_has_its_rules(boolean keepsRules)
             throws Exception {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @ExtendWith(Containers.class)
 @Tag("slow")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesPrivilegedFaultsIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -34,7 +36,8 @@ class KubernetesPrivilegedFaultsIT {
 
     @Test
     void every_shape_is_proved_and_no_mount_stays_on_the_node() throws Exception {
-        Harness run = KUBERNETES.run(directory, 0, "faults --faults=pressure,disk" + ETCD);
+        // At a lowered rate, etcd might never reach the limit of pressure:cpu.
+        Harness run = KUBERNETES.run(directory, 0, "faults --faults=pressure,disk --rate=60" + ETCD);
 
         assertThat(run.faults().faults())
                 .extracting(FaultsRecord.Window::shape)
@@ -66,6 +69,7 @@ class KubernetesPrivilegedFaultsIT {
     }
 
     @Test
+    @Tag("release")
     void a_limit_is_gone_within_a_minute_after_the_harness_is_killed() throws Exception {
         running.start(RunningEtcd.OPT_IN, RunningEtcd.manifests());
         Callable<String> quota = () -> running.kubectl(

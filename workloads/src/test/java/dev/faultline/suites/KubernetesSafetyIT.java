@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,7 +20,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The guards for a shared Kubernetes cluster. */
 @ExtendWith(Containers.class)
 @Tag("slow")
+@Tag("release")
 @Isolated
+@Order(TestKubernetes.LAST)
 class KubernetesSafetyIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -55,17 +55,9 @@ class KubernetesSafetyIT {
 
     private final String namespace = etcd.namespace();
     private final Kubectl admin = Kubectl.of(KUBERNETES.cluster());
-    private final List<Harness> started = new ArrayList<>();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void cleanUp() throws IOException, InterruptedException {
-        for (Harness harness : started) {
-            harness.kill();
-        }
-    }
 
     /** Starts etcd without its liveness probe, which would end a pause in the watchdog's place. */
     private Kubectl startEtcd(String labels) throws IOException, InterruptedException {
@@ -74,10 +66,7 @@ class KubernetesSafetyIT {
     }
 
     private Harness start(String command) throws IOException {
-        Harness harness =
-                KUBERNETES.start(Files.createTempDirectory(directory, "results"), command + " --seed=1 --rate=30");
-        started.add(harness);
-        return harness;
+        return KUBERNETES.start(Files.createTempDirectory(directory, "results"), command + " --seed=1 --rate=30");
     }
 
     private Harness attach(Kubectl user, String options) throws IOException {

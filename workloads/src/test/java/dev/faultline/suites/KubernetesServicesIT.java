@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Runs from Java, on etcd pods that reach each other only through Services, one for each pod. */
 @ExtendWith(Containers.class)
 @Isolated
+@Order(TestKubernetes.LAST)
 @Tag("slow")
 class KubernetesServicesIT {
     @RegisterExtension

@@ -2,33 +2,31 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.architecture.Shard;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.KubernetesSystem;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every shape of every fault on three etcd pods. A case takes up to ten minutes, so several shards share this class. */
+/**
+ * Proves each shape of a fault once, on three etcd pods. {@link KubernetesPrivilegedFaultsIT} has pressure and disk faults,
+ * {@link KubernetesNodesIT} has node failures, and {@link KubernetesSafetyIT} has deletions, evictions and rolling restarts.
+ */
 @ExtendWith(Containers.class)
 @Isolated
+@Order(TestKubernetes.LAST)
 @Tag("slow")
 class KubernetesShapesIT {
-    static final String NETWORK = "partition,slow,loss";
-    static final String OTHERS = "connection,kill,pause,restart,clock,pressure,pod-delete,pod-evict,rollout-restart"
-            + ",compact,defragment,move-leader,snapshot";
-    static final String ONLY_IF_DEPLOYED = "disk,pod-scale,rollout-upgrade";
+    private static final String DEPLOYED = "--system " + RunningEtcd.EXAMPLE;
 
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
@@ -39,27 +37,35 @@ class KubernetesShapesIT {
     @TempDir
     Path results;
 
-    static Stream<Arguments> cases() {
-        List<Arguments> cases = new ArrayList<>();
-        for (EtcdSource source : EtcdSource.values()) {
-            cases.add(Arguments.of(source, NETWORK, "--rate 60"));
-            // With less load, etcd may never reach the limit of pressure:cpu. The tools image has etcd too.
-            cases.add(
-                    source == EtcdSource.ATTACHED
-                            ? Arguments.of(source, OTHERS, "--rate 60")
-                            : Arguments.of(
-                                    source,
-                                    OTHERS + "," + ONLY_IF_DEPLOYED,
-                                    "--rate 60 --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE));
-        }
-        cases.add(Arguments.of(EtcdSource.MANIFESTS, "partition+kill,node-drain", "--rate 20"));
-        return Shard.partOf(KubernetesShapesIT.class, cases);
+    @Test
+    void network_faults_are_proved_by_a_user_who_attaches_with_the_printed_role() throws Exception {
+        running.start(RunningEtcd.OPT_IN, RunningEtcd.manifests());
+
+        assertEveryShapeIsProved(
+                "partition,slow,loss,connection", running.options(running.tester(results)) + " --rate 60");
     }
 
-    @ParameterizedTest
-    @MethodSource("cases")
-    void every_shape_is_proved_and_the_reads_are_linearizable(EtcdSource source, String kinds, String options)
-            throws Exception {
+    @Test
+    void faults_of_processes_and_actions_are_proved() throws Exception {
+        assertEveryShapeIsProved(
+                "kill,pause,restart,clock,compact,defragment,move-leader,snapshot", DEPLOYED + " --rate 60");
+    }
+
+    @Test
+    void a_kill_during_a_partition_is_proved() throws Exception {
+        assertEveryShapeIsProved("partition+kill", DEPLOYED + " --rate 20");
+    }
+
+    @Test
+    @Tag("release")
+    void scaling_an_upgrade_and_a_drain_are_proved() throws Exception {
+        // The tools image has etcd too.
+        assertEveryShapeIsProved(
+                "pod-scale,rollout-upgrade,node-drain",
+                DEPLOYED + " --rate 20 --option rollout-to=" + LocalKubernetes.TOOLS_IMAGE);
+    }
+
+    private void assertEveryShapeIsProved(String kinds, String options) throws Exception {
         SystemUnderTest etcd = KubernetesSystem.of(RunningEtcd.EXAMPLE.toString())
                 .kubeconfig(KUBERNETES.cluster().kubeconfig())
                 .context(KUBERNETES.cluster().context())
@@ -67,15 +73,11 @@ class KubernetesShapesIT {
         List<String> onceForEachShape = Stream.of(kinds.split(",", -1))
                 .flatMap(kind -> Faults.named(kind, etcd).shapes().stream()
                         .flatMap(List::stream)
-                        .filter(shape ->
-                                !List.of("slow-start", "flip", "truncate").contains(shape))
+                        .filter(shape -> !shape.equals("slow-start"))
                         .map(shape -> kind))
                 .toList();
 
-        Harness run = KUBERNETES.run(
-                results,
-                0,
-                "faults " + source.options(running, results) + " --faults " + kinds + " " + options + " --seed 1");
+        Harness run = KUBERNETES.run(results, 0, "faults --faults " + kinds + " " + options + " --seed 1");
 
         assertThat(run.verdict().verdict()).isEqualTo("valid");
         assertThat(run.faults().faults())

@@ -9,7 +9,9 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.KubernetesSystem;
 import dev.faultline.workloads.register.Register;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,10 +21,16 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A suite as the manual shows it. It is nested so that the cluster exists before the system reads the kubeconfig. */
 @ExtendWith(Containers.class)
 @Isolated
+@Order(TestKubernetes.LAST)
 @Tag("slow")
 class KubernetesSuiteIT {
     @RegisterExtension
     static final TestKubernetes KUBERNETES = new TestKubernetes(1);
+
+    @BeforeAll
+    static void startCluster() {
+        KUBERNETES.requireCluster();
+    }
 
     @Nested
     @ChaosTest(

@@ -14,18 +14,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 /**
- * A local Kubernetes cluster for one suite, which must be isolated. With {@code -Dfaultline.cluster=faultline-local}, the suite
- * uses that cluster instead and leaves it running.
+ * Gives an isolated suite the local Kubernetes cluster that all suites share. A test that changes the cluster must restore it.
+ * A failed test may not have done so, and the next test therefore gets a new cluster. With
+ * {@code -Dfaultline.cluster=faultline-local}, the suites use that cluster instead, and never replace or remove it.
  */
-final class TestKubernetes implements BeforeAllCallback, AfterAllCallback {
+final class TestKubernetes implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    /** The {@link Order} of these suites. They run after all others, because even an idle cluster uses the processor. */
+    static final int LAST = Order.DEFAULT + 1;
+
     static final Path EXAMPLES = Path.of("src/it/kubernetes").toAbsolutePath();
 
     private static final String OWN = "faultline-suite";
@@ -34,7 +42,8 @@ final class TestKubernetes implements BeforeAllCallback, AfterAllCallback {
             Provisioner.ofThisMachine().kubernetes(System.getProperty("faultline.cluster", OWN));
     private final Progress progress = new StepsProgress(new Console(System.out, false));
     private final int nodes;
-    private boolean toRemove;
+    private final List<Harness> started = new ArrayList<>();
+    private Optional<SharedKubernetes> shared = Optional.empty();
 
     TestKubernetes(int nodes) {
         this.nodes = nodes;
@@ -49,16 +58,40 @@ final class TestKubernetes implements BeforeAllCallback, AfterAllCallback {
             Assumptions.abort(message);
         }
         if (cluster.context().equals(OWN)) {
-            toRemove = true;
-            cluster.remove(); // A killed build may have left it.
-            cluster.start(OptionalInt.of(nodes), progress);
+            shared = Optional.of(context.getRoot()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .computeIfAbsent(
+                            SharedKubernetes.class, key -> new SharedKubernetes(cluster), SharedKubernetes.class));
+        }
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        requireCluster();
+    }
+
+    /** Only a suite that uses the cluster before its first test needs to call this. */
+    void requireCluster() {
+        shared.ifPresent(own -> own.require(nodes, progress));
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
+        try {
+            while (!started.isEmpty()) {
+                started.remove(0).kill();
+            }
+        } finally {
+            afterAll(context);
         }
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        if (toRemove) {
-            cluster.remove();
+        if (context.getExecutionException()
+                .filter(e -> !(e instanceof TestAbortedException))
+                .isPresent()) {
+            shared.ifPresent(SharedKubernetes::discard);
         }
     }
 
@@ -78,7 +111,9 @@ final class TestKubernetes implements BeforeAllCallback, AfterAllCallback {
             words.add("--kubeconfig=" + cluster.kubeconfig());
         }
         Map<String, String> path = Map.of("PATH", cluster.programs() + File.pathSeparator + System.getenv("PATH"));
-        return Harness.start(results, path, words.toArray(String[]::new));
+        Harness harness = Harness.start(results, path, words.toArray(String[]::new));
+        started.add(harness);
+        return harness;
     }
 
     /** Runs a command of Faultline's, which must exit with this code. */
