@@ -767,6 +767,8 @@
             <!-- A failed test keeps its temporary folders, and with them its runs. JUnit logs where they are. -->
             <systemPropertyVariables>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
+              <!-- This limits each test, setup and teardown, and leaves time to build an image. -->
+              <junit.jupiter.execution.timeout.default>30m</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
             <argLine>${argLine} ${faultline.noWarnings} "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties"</argLine>
             <!-- These tests mostly wait. Each JVM has a cluster of its own. -->

@@ -23,7 +23,7 @@ class TestSetsTest {
     private static final Pattern SLOW = annotation("Tag\\(\"slow\"\\)");
     private static final Pattern TEST = annotation("(Test|ParameterizedTest|TestFactory|RepeatedTest|ChaosTest)\\b");
     private static final Pattern SWITCH = annotation(
-            "(Disabled\\b|(En|Dis)abledIf(System|Environment)|Tag\\((?!\"(gate|smoke|regular|slow|systems)\"))");
+            "(Disabled\\b|(En|Dis)abledIf(System|Environment)|Tag\\((?!\"(gate|smoke|regular|slow|release|systems)\"))");
     private static final Pattern TEXT_BLOCK = Pattern.compile("(?s)\"{3}.*?\"{3}");
 
     private record Source(String name, String text, boolean hasFailsafe) {

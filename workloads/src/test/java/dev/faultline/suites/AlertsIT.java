@@ -78,6 +78,7 @@ class AlertsIT {
 
     @Test
     @Tag("slow")
+    @Tag("release")
     void no_broken_rule_meets_its_objective() throws IOException, InterruptedException {
         String objectives = "alert:kill=Sound<12s,alert:kill=WrongLabel<12s,alert:kill=TooSlow<12s,"
                 + "alert:kill=Always<12s,alert:kill=Inverted<12s,alert:kill=Flapping<12s,"

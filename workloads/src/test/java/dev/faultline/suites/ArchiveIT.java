@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dfaultline.archive=FILE}, the test takes that archive instead of building one.
  */
 @Tag("slow")
+@Tag("release")
 @ExtendWith(Containers.class)
 @Isolated("the build and the shrinking take all cores")
 class ArchiveIT {

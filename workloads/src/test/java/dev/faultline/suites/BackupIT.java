@@ -98,6 +98,7 @@ class BackupIT {
         "missing, '',                 invalid, the backup cannot be restored: the command restore-files on",
         "db,      '\"first:/a\", \"second:/b\"', unknown, still returned data"
     })
+    @Tag("release")
     void the_volumes_of_a_compose_file_are_removed_and_filled_again(
             String file, String mounts, String verdict, String text) throws Exception {
         String compose = ETCD.replace("IMAGE", Containers.imageWithEtcd())

@@ -90,6 +90,7 @@ class CertificatesIT {
     @ParameterizedTest
     @Tag("slow")
     @CsvSource({"rotate-certificates@all, valid", "expire-certificates@all, invalid"})
+    @Tag("release")
     void only_an_expiry_breaks_an_objective_for_outages(String fault, String verdict)
             throws IOException, InterruptedException {
         ChaosRun run = run(

@@ -66,6 +66,7 @@ class CrashPointsIT {
     }
 
     @Test
+    @Tag("release")
     void a_node_that_cannot_start_after_a_kill_at_a_point_is_a_violation_that_its_schedule_repeats() throws Exception {
         Harness run = run(1, restarts(8), system(IN_PLACE), "--trap=kill first-write state*");
         assertThat(run.verdict().sentence())
@@ -82,6 +83,7 @@ class CrashPointsIT {
     }
 
     @Test
+    @Tag("release")
     void a_node_that_replaces_its_file_survives_the_same_trap() throws Exception {
         Harness run = run(0, restarts(8), system(BY_RENAME), "--trap=kill first-write state*");
         assertThat(run.output()).contains("was killed before the first write to state.new  proved");

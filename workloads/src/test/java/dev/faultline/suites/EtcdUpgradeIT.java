@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @OfSystem("etcd")
 @Tag("slow")
 class EtcdUpgradeIT {
-    private static final String FIVE = "3.5.36";
-    private static final String SIX = "3.6.17";
+    static final String FIVE = "3.5.36";
+    static final String SIX = "3.6.17";
 
     @TempDir
     Path results;
@@ -26,6 +26,7 @@ class EtcdUpgradeIT {
     Path scratch;
 
     @Test
+    @Tag("release")
     void registers_stay_linearizable_from_3_4_over_3_5_to_3_6_and_back_to_3_5() throws Exception {
         Harness run = Harness.run(
                 results,

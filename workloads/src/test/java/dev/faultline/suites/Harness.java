@@ -8,6 +8,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.nightly.internal.Expectation;
 import dev.faultline.table.Row;
 import dev.faultline.table.Table;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A harness in a process of its own, as a user starts it, so that it can be killed and interrupted. */
@@ -66,15 +68,30 @@ final class Harness {
         return harness;
     }
 
-    /** Runs a row of the table, which must come to its verdict. */
+    /** Runs a matrix row, which must have its verdict and its symptom within its tries, or show its declared stall. */
     static Harness ofRow(Path results, Row row) throws IOException, InterruptedException {
-        Harness run = ofRow(results, row, 1);
+        Expectation expectation = row.expectation();
+        Harness run;
+        int tries = 0;
+        do {
+            run = ofRow(results, row, ++tries);
+        } while (expectation.triesAgain(tries, run.verdict()));
+        if (tries > 1) {
+            System.out.println("TRIED " + tries + " TIMES: " + row.line().text());
+        }
+        if (expectation.isKnownStall(run.verdict(), run.folder())) {
+            System.out.println("KNOWN STALL: " + row.line().text());
+            return run;
+        }
         assertThat(run.verdict().verdict()).as(run.output()).isEqualTo(row.verdict());
+        assertThat(expectation.missesSymptom(run.verdict()))
+                .as("whether the symptom %s is missing from%n%s", expectation.symptom(), run.output())
+                .isFalse();
         return run;
     }
 
     /** Runs a row to any verdict, with this seed unless the row names its own. */
-    static Harness ofRow(Path results, Row row, int seed) throws IOException, InterruptedException {
+    private static Harness ofRow(Path results, Row row, int seed) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("run"));
         words.addAll(row.words(Path.of("..")));
         if (row.isNightly()) {
@@ -98,7 +115,18 @@ final class Harness {
 
     /** Waits for the end, and copies the output to the build's log once: it names the run's folder and any retry. */
     int exitCode() throws IOException, InterruptedException {
-        int code = process.waitFor();
+        int code;
+        try {
+            code = process.waitFor();
+        } catch (InterruptedException timeLimit) {
+            // SIGTERM lets the run remove its cluster, which would otherwise slow down the next tests.
+            process.destroy();
+            if (!process.waitFor(2, TimeUnit.MINUTES)) {
+                process.destroyForcibly();
+            }
+            System.out.println(output());
+            throw timeLimit;
+        }
         if (!logged) {
             logged = true;
             System.out.println(output());

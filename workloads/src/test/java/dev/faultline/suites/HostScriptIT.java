@@ -207,6 +207,7 @@ class HostScriptIT {
 
     @Test
     @Tag("slow")
+    @Tag("release")
     void so_it_is_for_a_unit_with_kill_mode_process(@TempDir Path folder) throws Exception {
         lendWithSystemd(folder);
         noProcessOutlivesAKillOrTheRun();
@@ -230,6 +231,7 @@ class HostScriptIT {
     /** It has the owner's data open, so it may neither be killed nor serve the run. */
     @Test
     @Tag("slow")
+    @Tag("release")
     void a_run_does_not_begin_while_a_process_that_the_stopped_unit_left_has_the_owners_data(@TempDir Path folder)
             throws Exception {
         lendWithSystemd(folder);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @ExtendWith(Containers.class)
 @Isolated("the hosts of a JVM have one name")
 @Tag("slow")
+@Tag("release")
 class HostServicesIT {
     @TempDir
     Path folder;

@@ -60,6 +60,7 @@ class HostsIT {
 
     @Test
     @Tag("slow")
+    @Tag("release")
     void they_heal_by_themselves_and_have_every_fault_proved_while_nobody_is_kept_from_ssh() throws Exception {
         String before = hosts.state();
         hosts.visitEachOther();
@@ -83,6 +84,7 @@ class HostsIT {
 
     @Test
     @Tag("slow")
+    @Tag("release")
     void overlapping_and_triggered_faults_are_proved_and_leave_nothing_behind() throws Exception {
         String before = hosts.state();
         Path schedule = Files.writeString(folder.resolve("overlaps.json"), OVERLAPS);
@@ -120,6 +122,7 @@ class HostsIT {
     /** A laptop that was closed goes on where it was: with clients that write. */
     @Test
     @Tag("slow")
+    @Tag("release")
     void a_harness_that_slept_longer_than_hosts_wait_writes_to_nobodys_data() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("slept"), hosts.options("--time-limit=70"));
@@ -138,6 +141,7 @@ class HostsIT {
     /** The others still have the data of the run then, and are members of the same cluster. */
     @Test
     @Tag("slow")
+    @Tag("release")
     void a_host_that_is_started_anew_in_mid_run_gets_nothing_of_the_run() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("restarted"), hosts.options("--time-limit=25"));

@@ -29,6 +29,7 @@ class MeasuredCapacityIT {
     Path results;
 
     @Test
+    @Tag("release")
     void a_known_rate_limit_is_measured_within_a_tenth() throws IOException, InterruptedException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
         AtomicLong emptyAt = new AtomicLong(Clock.system().nanos());

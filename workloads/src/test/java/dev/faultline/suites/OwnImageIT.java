@@ -16,6 +16,7 @@ import org.testcontainers.containers.GenericContainer;
 /** An image of one's own on trial. */
 @ExtendWith(Containers.class)
 @Tag("slow")
+@Tag("release")
 @ChaosTest(workload = Register.class, faults = "kill", seconds = 15, nodes = 1)
 class OwnImageIT {
     static SystemUnderTest store() {

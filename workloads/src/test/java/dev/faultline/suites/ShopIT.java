@@ -98,6 +98,7 @@ class ShopIT {
 
     @ParameterizedTest
     @CsvSource({"unbounded, invalid, a metastable failure", "budget, valid, goodput was back"})
+    @Tag("release")
     void only_a_retry_budget_ends_the_overload_after_a_burst(String retries, String verdict, String output)
             throws IOException, InterruptedException {
         Harness run = run(

@@ -88,6 +88,7 @@ class SuiteOnHostsIT {
     }
 
     @Test
+    @Tag("release")
     void their_service_has_the_faults_and_they_get_back_what_they_had(ChaosRun run) throws Exception {
         assertThat(run).isValid().everyFaultProved();
         assertThat(run.test().command()).contains(" -Dfaultline.hosts=");

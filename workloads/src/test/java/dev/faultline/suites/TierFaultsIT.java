@@ -45,6 +45,7 @@ class TierFaultsIT {
     }
 
     @Test
+    @Tag("release")
     void clients_see_exactly_the_requested_errors() throws IOException, InterruptedException {
         Harness run = run(STACK.resolve("schedule.json"), 18);
 
@@ -60,6 +61,7 @@ class TierFaultsIT {
     }
 
     @Test
+    @Tag("release")
     void the_balancer_follows_the_name_of_the_service() throws IOException, InterruptedException {
         Harness run = run(STACK.resolve("names.json"), 26);
 

@@ -3,13 +3,13 @@ package dev.faultline.table;
 import static dev.faultline.table.Table.require;
 
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.nightly.internal.Expectation;
 import dev.faultline.table.Row.Note;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
@@ -43,30 +43,24 @@ public record PublishedBug(Row row, String title, String source, String symptom,
             require(
                     !row.isComposeFile() || row.line().variables().containsKey("VERSION"),
                     "a bug in a Compose file needs VERSION=... at the start of its row");
-            String tries = row.note(Note.TRIES).orElse("1");
-            require(tries.matches("[1-9]\\d?"), "tries must be a number from 1 to 99");
+            require(
+                    row.note(Note.SYMPTOM).isPresent(),
+                    "symptom is missing: it is the text by which a violation is recognized as this bug");
             require(
                     row.note(Note.MEASURED).orElse("").matches(MEASUREMENT + "( " + MEASUREMENT + ")*"),
                     "measured must list runs as hit=SECONDS, miss=SECONDS or fixed=SECONDS");
-            PublishedBug bug = new PublishedBug(row, parts[0], parts[1], symptomOf(row), Integer.parseInt(tries));
+            PublishedBug bug = new PublishedBug(
+                    row,
+                    parts[0],
+                    parts[1],
+                    row.note(Note.SYMPTOM).orElseThrow(),
+                    row.expectation().tries());
             require(!bug.seconds("hit").isEmpty(), "measured must include a hit");
             require(
                     bug.fixed().isPresent() || bug.seconds("fixed").isEmpty(),
                     "measured has a fixed=SECONDS run, but the note fixed is missing");
             return bug;
         });
-    }
-
-    private static String symptomOf(Row row) {
-        String symptom = row.note(Note.SYMPTOM).orElse("");
-        require(
-                !symptom.isEmpty(),
-                "symptom is missing: it is the text by which a violation is recognized as this" + " bug");
-        try {
-            return Pattern.compile(symptom).pattern();
-        } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("symptom must be a regular expression: " + e.getDescription(), e);
-        }
     }
 
     /** The same command with the fix, which must be valid. */
@@ -77,9 +71,7 @@ public record PublishedBug(Row row, String title, String source, String symptom,
 
     /** Whether a run found this bug, and not merely some violation. */
     public boolean isShownBy(VerdictRecord verdict) {
-        return verdict.verdict().equals("invalid")
-                && Stream.concat(Stream.of(verdict.sentence()), verdict.story().stream())
-                        .anyMatch(Pattern.compile(symptom).asPredicate());
+        return !new Expectation(Optional.of(Pattern.compile(symptom)), tries, Optional.empty()).missesSymptom(verdict);
     }
 
     /**

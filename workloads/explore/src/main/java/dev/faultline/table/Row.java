@@ -1,6 +1,7 @@
 package dev.faultline.table;
 
 import dev.faultline.nightly.Matrix;
+import dev.faultline.nightly.internal.Expectation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
@@ -38,16 +41,20 @@ public record Row(Matrix.Line line, Map<Note, String> notes) {
         OK,
         /** The published bug that the row finds: {@code TITLE | SOURCE}. */
         BUG,
-        /** A regular expression that the verdict's explanation must contain, so that no other violation passes for the bug. */
+        /** A regular expression that the verdict's explanation must contain, so that no other violation passes. */
         SYMPTOM,
         /** The variables or options that fix the bug. With them, the row is run again and must be valid. */
         FIXED,
-        /** How many seeds a nightly run may try before it gives up on the bug. */
+        /** How many runs may search for the symptom. */
         TRIES,
         /** The runs that were made of the bug, such as {@code hit=41 miss=60 fixed=58}, in seconds. */
         MEASURED,
         /** The code of a cause that the verdict must have, for a finding that need not show in the operations. */
-        CAUSE;
+        CAUSE,
+        /** A regular expression for the log line of a known stall, with which a valid row may end without progress. */
+        STALL,
+        /** The row is part of the release set. */
+        RELEASE;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -81,6 +88,22 @@ public record Row(Matrix.Line line, Map<Note, String> notes) {
     /** {@code valid}, {@code invalid} or {@code unknown}. */
     public String verdict() {
         return values("--expect").get(0);
+    }
+
+    /** @throws IllegalArgumentException in one line if a note is malformed */
+    public Expectation expectation() {
+        String tries = note(Note.TRIES).orElse("1");
+        Table.require(tries.matches("[1-9]\\d?"), "tries must be a number from 1 to 99");
+        return new Expectation(pattern(Note.SYMPTOM), Integer.parseInt(tries), pattern(Note.STALL));
+    }
+
+    private Optional<Pattern> pattern(Note note) {
+        Table.require(note(note).filter(String::isEmpty).isEmpty(), note.word() + " needs a regular expression");
+        try {
+            return note(note).map(Pattern::compile);
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException(note.word() + " must be a regular expression: " + e.getDescription(), e);
+        }
     }
 
     /** Nightly runs use new seeds, so they skip a row whose verdict is known only for a fixed seed. */

@@ -76,8 +76,16 @@ public final class Table {
                 "says and ok are allowed only in quick and slow rows");
         require(row.note(Note.OK).orElse("0").matches("\\d{1,9}"), "ok must be a whole number");
         require(
-                count(row, Note.SYMPTOM, Note.FIXED, Note.TRIES, Note.MEASURED) == 0 || count(row, Note.BUG) == 1,
-                "symptom, fixed, tries and measured are allowed only in the row of a bug");
+                count(row, Note.FIXED, Note.MEASURED) == 0 || count(row, Note.BUG) == 1,
+                "fixed and measured are allowed only in the row of a bug");
+        require(
+                count(row, Note.SYMPTOM, Note.TRIES) == 0 || row.verdict().equals("invalid"),
+                "symptom and tries need --expect invalid");
+        require(count(row, Note.STALL) == 0 || row.verdict().equals("valid"), "stall needs --expect valid");
+        require(
+                count(row, Note.RELEASE, Note.QUICK, Note.SUITE) <= 1,
+                "release is not allowed in quick and suite rows");
+        row.expectation();
         require(
                 row.line().variables().isEmpty() || built.isEmpty(),
                 "only nightly runs a row with variables, so it cannot be quick, slow or in a suite");

@@ -12,7 +12,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Night.Ran;
-import dev.faultline.table.PublishedBug;
+import dev.faultline.nightly.internal.Expectation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,29 +38,34 @@ final class NightlyRuns {
     }
 
     /**
-     * Runs a test once. A published bug that depends on timing gets further tries while the runs find no violation.
+     * Runs a test once. A violation that depends on timing gets further tries while the runs find no violation.
      * The result is that of the last try.
      */
     Ran turn(Entry entry, BooleanSupplier stopping) throws InterruptedException {
         long began = clock.nanos();
-        Optional<PublishedBug> bug = entry.listed().bug();
+        Expectation expectation = entry.listed().expectation();
         Optional<End> noImage = buildImage(entry.listed().imageCommand());
-        int triesLeft = bug.map(PublishedBug::tries).orElse(1);
+        int tries = 0;
         Seed seed;
         End end;
         do {
             seed = new Seed(nextSeed++);
             end = noImage.isPresent() ? noImage.get() : runs.run(entry.options(), seed);
-        } while (--triesLeft > 0 && foundNothing(end) && !stopping.getAsBoolean());
+        } while (end instanceof Judged last
+                && expectation.triesAgain(++tries, last.verdict())
+                && !stopping.getAsBoolean());
 
         double seconds = (clock.nanos() - began) / 1e9;
         String expected = entry.options().settings().get(Setting.EXPECT);
         String command = entry.options().resolve(seed).command();
         if (end instanceof Judged judged) {
             VerdictRecord verdict = judged.verdict();
-            if (bug.isPresent() && !bug.get().isShownBy(verdict)) {
-                expected += " with the symptom \"" + bug.get().symptom() + "\"";
-                console.line("the run did not show the published bug, which is " + expected);
+            if (expectation.missesSymptom(verdict)) {
+                expected += " with the symptom \"" + expectation.symptom().orElseThrow() + "\"";
+                console.line("the run was expected to be " + expected);
+            } else if (expectation.isKnownStall(verdict, judged.folder())) {
+                expected = verdict.verdict();
+                console.line("the run passes, because its data is valid and its log shows a known stall of the system");
             }
             String report = "../" + results.relativize(judged.folder().report());
             return new Ran(
@@ -74,10 +79,6 @@ final class NightlyRuns {
                     seconds);
         }
         return new Ran(seed.value(), "crashed", expected, ((Crashed) end).why(), List.of(), null, command, seconds);
-    }
-
-    private static boolean foundNothing(End end) {
-        return end instanceof Judged judged && !judged.verdict().verdict().equals("invalid");
     }
 
     /** Returns the failure, if any. The command prints to this process's console. */

@@ -8,6 +8,7 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.Night.Ran;
+import dev.faultline.nightly.internal.Expectation;
 import dev.faultline.table.PublishedBug;
 import dev.faultline.table.Row;
 import dev.faultline.table.Table;
@@ -33,10 +34,9 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
     /**
      * One line of the matrix.
      *
-     * @param bug the published bug that the line must find, if any
      * @param imageCommand builds the line's image; empty if the run does that itself
      */
-    record Listed(Matrix.Line line, Optional<PublishedBug> bug, List<String> imageCommand) {}
+    record Listed(Matrix.Line line, Expectation expectation, List<String> imageCommand) {}
 
     /** A parsed line of the matrix, with its runs so far. */
     record Entry(Listed listed, TestOptions options, List<Ran> runs) {
@@ -99,16 +99,16 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
                 throw new IllegalArgumentException("--bugs: cannot be combined with --matrix");
             }
             return Matrix.read(matrix).stream()
-                    .map(line -> new Listed(line, Optional.empty(), List.of()))
+                    .map(line -> new Listed(line, Expectation.ONLY_THE_VERDICT, List.of()))
                     .toList();
         }
         List<Listed> listed = new ArrayList<>();
         for (Row row : Table.rows()) {
             Optional<PublishedBug> bug = PublishedBug.of(row);
             if (row.isNightly() && (bugs == null || bug.filter(this::isChosen).isPresent())) {
-                listed.add(new Listed(row.line(), bug, PublishedBug.imageCommand(row)));
+                listed.add(new Listed(row.line(), row.expectation(), PublishedBug.imageCommand(row)));
                 bug.flatMap(PublishedBug::fixed)
-                        .map(fixed -> new Listed(fixed.line(), Optional.empty(), PublishedBug.imageCommand(fixed)))
+                        .map(fixed -> new Listed(fixed.line(), fixed.expectation(), PublishedBug.imageCommand(fixed)))
                         .ifPresent(listed::add);
             }
         }

@@ -32,6 +32,18 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "Runs one shard of the slow tests; .ci/shards.txt lists them.")
     String shard = "";
 
+    @Option(
+            names = "--release",
+            description = "Runs the release set of the slow tests, except those that have passed at this commit.")
+    boolean release;
+
+    @Option(
+            names = "--since",
+            paramLabel = "COMMIT",
+            description =
+                    "With --release, --shard or --systems, skips the tests that have passed at this commit or a later one.")
+    String since = "";
+
     @Option(names = "--required", description = "Fails if a test is skipped unexpectedly.")
     boolean required;
 

@@ -10,16 +10,15 @@ import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.Night.Ran;
-import dev.faultline.table.PublishedBug;
-import dev.faultline.table.Row;
+import dev.faultline.nightly.internal.Expectation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -36,11 +35,25 @@ class NightlyRunsTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     private Ran turn(String options, String symptom, List<String> imageCommand) throws InterruptedException {
-        Matrix.Line line = new Matrix.Line(1, options + " --expect invalid");
+        return turn(
+                options + " --expect invalid",
+                new Expectation(Optional.of(Pattern.compile(symptom)), 3, Optional.empty()),
+                imageCommand);
+    }
+
+    private Ran withStall(String options, String signature) throws InterruptedException {
+        return turn(
+                options + " --expect valid",
+                new Expectation(Optional.empty(), 1, Optional.of(Pattern.compile(signature))),
+                List.of());
+    }
+
+    private Ran turn(String options, Expectation expectation, List<String> imageCommand) throws InterruptedException {
+        Matrix.Line line = new Matrix.Line(1, options);
         RunCommand command = new RunCommand();
         new CommandLine(command).parseArgs(line.options().toArray(String[]::new));
-        PublishedBug bug = new PublishedBug(new Row(line, Map.of()), "A bug", "https://example.com", symptom, 3);
-        Entry entry = new Entry(new Listed(line, Optional.of(bug), imageCommand), command.options, new ArrayList<>());
+
+        Entry entry = new Entry(new Listed(line, expectation, imageCommand), command.options, new ArrayList<>());
         Console console = new Console(new PrintStream(printed, true, StandardCharsets.UTF_8));
         return new NightlyRuns(new Seed(1), results, Clock.system(), console).turn(entry, () -> false);
     }
@@ -54,7 +67,7 @@ class NightlyRunsTest {
         assertThat(other.seed()).as("another violation is not retried").isEqualTo(1);
         assertThat(other.asExpected()).isFalse();
         assertThat(printed.toString(StandardCharsets.UTF_8))
-                .containsOnlyOnce("the run did not show the published bug, which is invalid with the symptom");
+                .containsOnlyOnce("the run was expected to be invalid with the symptom");
         assertThat(ExitCode.of(other.verdict(), other.expected())).isEqualTo(ExitCode.INVALID);
     }
 
@@ -64,6 +77,21 @@ class NightlyRunsTest {
 
         assertThat(ran.seed()).isEqualTo(3);
         assertThat(ran.asExpected()).isFalse();
+    }
+
+    @Test
+    void a_stall_passes_only_with_its_signature_and_excuses_nothing_else() throws InterruptedException {
+        String stalls =
+                "--system single-leader --nodes 3 --workload set --rate 10 --faults kill --targets leader --option election-millis=8000 --fault-hold 6s --fault-interval 20s --time-limit 50";
+        Ran known = withStall(stalls, "term");
+        assertThat(known.verdict()).isEqualTo("unknown");
+        assertThat(known.asExpected()).as(known.sentence()).isTrue();
+
+        assertThat(withStall(stalls, "a line that no node logs").asExpected()).isFalse();
+        assertThat(withStall(BUGGY, ".").asExpected()).isFalse();
+        Ran undecided = withStall(stalls + " --objective goodput-recovery<5s", "term");
+        assertThat(undecided.verdict()).isEqualTo("unknown");
+        assertThat(undecided.asExpected()).isFalse();
     }
 
     @Test

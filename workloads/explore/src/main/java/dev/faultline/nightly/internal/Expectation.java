@@ -1,0 +1,75 @@
+package dev.faultline.nightly.internal;
+
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Reason;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the notes of a matrix row expect of a run, beyond {@code --expect}.
+ *
+ * @param symptom what the explanation of a violation must contain
+ * @param tries how many runs may search for that violation
+ * @param stall a log line that identifies a known stall of the product
+ */
+public record Expectation(Optional<Pattern> symptom, int tries, Optional<Pattern> stall) {
+    public static final Expectation ONLY_THE_VERDICT = new Expectation(Optional.empty(), 1, Optional.empty());
+
+    private static final Set<String> STALLS = Set.of("no-progress", "no-progress-between-faults");
+
+    /** Whether to search on after this many runs. Any violation ends the search, so a retry cannot hide an unexpected one. */
+    public boolean triesAgain(int runs, VerdictRecord last) {
+        return runs < tries && !last.verdict().equals("invalid");
+    }
+
+    /** Whether the row names a symptom that this run does not show. */
+    public boolean missesSymptom(VerdictRecord verdict) {
+        return symptom.isPresent()
+                && !(verdict.verdict().equals("invalid")
+                        && Stream.concat(Stream.of(verdict.sentence()), verdict.story().stream())
+                                .anyMatch(symptom.get().asPredicate()));
+    }
+
+    /** Whether the data is valid, nothing but a lack of progress made the run unknown, and a node logged the declared stall. */
+    public boolean isKnownStall(VerdictRecord verdict, RunFolder run) {
+        // A busy machine is listed beside other causes, and never changes a verdict itself.
+        List<String> causes = verdict.causes().stream()
+                .map(Reason::code)
+                .filter(code -> !code.equals("cpu-starved"))
+                .toList();
+        return stall.isPresent()
+                && verdict.verdict().equals("unknown")
+                && !causes.isEmpty()
+                && STALLS.containsAll(causes)
+                && verdict.findings().get(0).verdict().equals("valid")
+                && isLogged(stall.get(), run.logs());
+    }
+
+    private static boolean isLogged(Pattern signature, Path logs) {
+        if (!Files.isDirectory(logs)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(logs)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                // Logs can hold any bytes, and this character set rejects none.
+                try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                    if (lines.anyMatch(signature.asPredicate())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
