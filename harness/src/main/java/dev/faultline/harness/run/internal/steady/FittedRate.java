@@ -24,7 +24,7 @@ public final class FittedRate {
     private static final double RATE_MIN = 20;
 
     /** How long the first fault may wait for a rate that fits. */
-    static final long WAIT_NANOS_MAX = 2_000_000_000;
+    private static final long WAIT_NANOS_MAX = 2_000_000_000;
 
     private final DoubleSupplier machineLoad;
     private final DoubleConsumer announce;
@@ -52,6 +52,10 @@ public final class FittedRate {
         }
         replies++;
         if (now - stepBegan < STEP_NANOS) {
+            if (steps == 0) {
+                // An early fault waits for the first step only if the clients are behind since the start of the load.
+                fits = (double) replies >= KEEPS_UP * rate * (double) now / 1e9;
+            }
             return;
         }
         double achieved = (double) replies * 1e9 / (double) (now - stepBegan);
@@ -65,9 +69,10 @@ public final class FittedRate {
         }
     }
 
-    /** Whether the first fault need not wait for another step. */
-    boolean isSettled() {
-        return fits;
+    /** Whether the first fault need not wait for another step, after it has waited this long. */
+    boolean isSettled(long waitedNanos) {
+        // Only the second step can lower the rate, and slowly starting clients postpone it.
+        return fits || waitedNanos >= WAIT_NANOS_MAX + (steps < 2 ? 2 * STEP_NANOS : 0);
     }
 
     /** Operations per second. */

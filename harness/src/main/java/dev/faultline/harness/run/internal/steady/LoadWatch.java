@@ -116,7 +116,7 @@ public final class LoadWatch {
     /** Whether the first fault may begin after it has waited this long. */
     public boolean isWarm(long waitedNanos) {
         return steady.hasWaitedEnough(waitedNanos, starting.isEmpty() || waitedNanos >= TO_CONNECT_NANOS)
-                && (rate == null || rate.isSettled() || waitedNanos >= FittedRate.WAIT_NANOS_MAX);
+                && (rate == null || rate.isSettled(waitedNanos));
     }
 
     /** The service of all nodes together. */

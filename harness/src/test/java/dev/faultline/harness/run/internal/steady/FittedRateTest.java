@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FittedRateTest {
     /** The rates that are announced in six seconds, if the system answers at most this many operations a second. */
@@ -40,5 +42,20 @@ class FittedRateTest {
         assertThat(load.withChosenRate("faultline run --seed 7")).isEqualTo("faultline run --rate 50 --seed 7");
         assertThat(load.withChosenRate("mvn test -Dfaultline.seed=7"))
                 .isEqualTo("mvn test -Dfaultline.rate=50 -Dfaultline.seed=7");
+    }
+
+    @ParameterizedTest(name = "machine load {0}, {1} op/s from {2} ms on")
+    @CsvSource({"1, 70, 300, 100, 3100", "1, 70, 1500, 100, 3600", "0.4, 70, 300, 200, 1400", "1, 500, 50, 200, 1000"})
+    void a_fault_that_is_due_after_a_second_waits_for_the_rate_only_if_the_clients_are_behind(
+            double machineLoad, double capacity, long firstReplyMillis, double rate, long faultMillisMax) {
+        FittedRate fitted = new FittedRate(200, () -> machineLoad, lower -> {});
+        long due = 1_000_000_000;
+        long now = firstReplyMillis * 1_000_000;
+        do {
+            fitted.completed(now);
+            now += Math.round(1e9 / Math.min(capacity, fitted.rate()));
+        } while (now < due || !fitted.isSettled(now - due));
+        assertThat(fitted.rate()).isEqualTo(rate);
+        assertThat(now / 1_000_000).isLessThanOrEqualTo(faultMillisMax);
     }
 }
