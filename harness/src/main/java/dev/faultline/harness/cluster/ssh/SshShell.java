@@ -219,11 +219,14 @@ public final class SshShell implements Shell, AutoCloseable {
     @Override
     public boolean daemonEnded() {
         return !daemons.isEmpty()
-                && !script(
-                                "looking for the started processes",
-                                "for p in " + String.join(" ", daemons)
-                                        + "; do grep -qs '^State:[[:space:]]*[^ZX]' /proc/$p/status || exit 1; done")
+                && !script("looking for the started processes", allAliveScript(daemons))
                         .ok();
+    }
+
+    /** The script fails if one of these processes has exited, even if its parent has not reaped it. */
+    static String allAliveScript(Iterable<String> pids) {
+        return "for p in " + String.join(" ", pids)
+                + "; do grep -qs '^State:[[:space:]]*[^ZX[:space:]]' /proc/$p/status || exit 1; done";
     }
 
     /**
