@@ -3,6 +3,7 @@ package dev.faultline.harness.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -11,6 +12,7 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -151,5 +153,27 @@ class ClosingLoadTest extends RunsWithRefusedWrites {
                 new Writes(write -> after(10, write) && write.thread() % 3 == 1),
                 test -> killed.apply(test).option("as-release", "0.4"),
                 1));
+    }
+
+    private static Writes conflicting(Predicate<Invocation> loses) {
+        return new Writes(1, Long.MAX_VALUE, loses, "conflict: the row is locked");
+    }
+
+    @Test
+    void conflicts_that_no_write_wins_any_more_are_an_outage() throws Exception {
+        for (int healed : new int[] {8, 18, 21}) {
+            VerdictRecord verdict = run(conflicting(write -> after(17, write)), healedAt(healed), 1);
+            assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo("unknown");
+            assertThat(verdict.sentence())
+                    .contains("write was not served again", ": 0 of the last", "the row is locked");
+        }
+    }
+
+    @Test
+    void conflicts_pass_if_some_write_wins_within_the_recovery_time() throws Exception {
+        assertValid(run(conflicting(write -> after(17, write) && !after(33, write)), healedAt(18), 1));
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertValid(run(conflicting(write -> !isOneIn(20, write)), healedAt(21), seed));
+        }
     }
 }

@@ -47,7 +47,12 @@ abstract class RunsWithRefusedWrites {
     RunFolder folder;
 
     /** Reads always succeed. Each write has a value of its own. */
-    record Writes(int readsPerWrite, long operations, Predicate<Invocation> refused) implements Workload<Registers> {
+    record Writes(int readsPerWrite, long operations, Predicate<Invocation> refused, String error)
+            implements Workload<Registers> {
+        Writes(int readsPerWrite, long operations, Predicate<Invocation> refused) {
+            this(readsPerWrite, operations, refused, "read-only");
+        }
+
         Writes(Predicate<Invocation> refused) {
             this(1, Long.MAX_VALUE, refused);
         }
@@ -79,7 +84,7 @@ abstract class RunsWithRefusedWrites {
         @Override
         public Completion apply(Registers registers, Invocation invocation) {
             return invocation.function().equals("write") && refused.test(invocation)
-                    ? Completion.fail(invocation.value(), "read-only")
+                    ? Completion.fail(invocation.value(), error)
                     : Completion.ok(invocation.value());
         }
 

@@ -36,6 +36,7 @@ final class KindRecovery {
     private final Set<String> leftOut;
     private final int nodeCount;
     private final Map<String, OnNode> nodes = new TreeMap<>();
+    private final ConflictSeries conflicts = new ConflictSeries();
     private boolean returned;
     private boolean late;
 
@@ -83,6 +84,7 @@ final class KindRecovery {
     void add(String name, Operation operation, boolean served, boolean overdue, boolean runningOut) {
         OnNode node = nodes.computeIfAbsent(name, any -> new OnNode());
         node.requests.add(served);
+        conflicts.add(operation, runningOut);
         if (runningOut) {
             node.last.add(served);
         }
@@ -138,7 +140,9 @@ final class KindRecovery {
         };
         return nodes.isEmpty()
                 ? patient
-                : !isBeyondLuck() || !holds(serves, node -> node.isUndecided() && node.lastReply < idleSince, !patient);
+                : conflicts.awaitsSuccess()
+                        || !isBeyondLuck()
+                        || !holds(serves, node -> node.isUndecided() && node.lastReply < idleSince, !patient);
     }
 
     /** One of several flaky nodes is always lucky, so their evidence together must outweigh all their relapses. */
@@ -187,6 +191,15 @@ final class KindRecovery {
 
     /** What the requests so far say, however few they are. */
     Kind record(String name, Attempts before) {
+        if (conflicts.isStuck()) {
+            return new Kind(
+                    name,
+                    State.NOT_SERVED,
+                    before,
+                    new Attempts(0, conflicts.length()),
+                    conflicts.lastError(),
+                    List.of());
+        }
         BiPredicate<OnNode, Double> serves = (node, share) ->
                 node.passes(share) || (node.isUndecided() && node.test(share).successes() > 0);
         boolean served =
