@@ -1,17 +1,33 @@
 name: release
 
-# A tag such as v0.4.0 makes a draft of a release, which a maintainer then publishes.
+# A tag such as v0.4.0 runs the release set. If that passes, the workflow drafts a release, which a maintainer then publishes.
 on:
   push:
     tags: ['v*']
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  release-set:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
+      - name: Build the images and run the release set
+        run: .ci/as-root ./faultline verify --required --release
+      - uses: ./.github/actions/reports
+        if: always()
+        with:
+          name: release-set
+
   release:
+    needs: release-set
     runs-on: ubuntu-24.04
     timeout-minutes: 45
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v7
         with:

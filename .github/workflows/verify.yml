@@ -8,8 +8,9 @@ on:
 permissions:
   contents: read
 
+# A push must not cancel the one before it, which may have changed other products.
 concurrency:
-  group: verify-${{ github.ref }}
+  group: verify-${{ github.event.pull_request.number || github.sha }}
   cancel-in-progress: true
 
 jobs:
@@ -17,38 +18,49 @@ jobs:
   verify:
     name: verify on a current Docker, control groups of version 2 and AppArmor
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
-      - uses: actions/setup-go@v7
-        with:
-          go-version: stable
-          cache: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-      - name: The engine is a current Docker with control groups of version 2 and AppArmor
-        run: |
-          df -h /
-          docker info
-          docker info --format '{{.CgroupVersion}} {{.SecurityOptions}}' | grep '^2 .*name=apparmor'
-      # As root, so that what is missing (Chromium for the browser test) can be installed.
-      - name: Everything built and tested, the chaos suites in containers included
-        run: sudo --preserve-env=JAVA_HOME,PATH,HOME env "PATH=$PATH" .ci/run
-      - name: Make the reports readable for the upload
-        if: ${{ !cancelled() }}
-        run: sudo find /tmp -maxdepth 1 -name 'junit-*' -exec chown -R "$(id -u):$(id -g)" {} + && sudo chown -R "$(id -u):$(id -g)" .
-      - uses: actions/upload-artifact@v7
-        if: ${{ !cancelled() }}
+      - uses: ./.github/actions/setup
+      - name: Run the smoke and regular tests, and one shard of the slow tests
+        run: .ci/as-root .ci/run --whole-shard
+      - uses: ./.github/actions/reports
+        if: always()
         with:
           name: reports
-          path: |
-            results/
-            /tmp/junit-*/
-            **/target/surefire-reports/
-            **/target/failsafe-reports/
-            **/target/screenshots/
-          retention-days: 14
+
+  changes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      systems: ${{ steps.list.outputs.systems }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - id: list
+        shell: bash # This turns on pipefail.
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        run: .ci/changed-systems "$BASE" | jq -Rnr '"systems=\([inputs])"' >> "$GITHUB_OUTPUT"
+
+  products:
+    needs: changes
+    if: needs.changes.outputs.systems != '[]'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        systems: ${{ fromJSON(needs.changes.outputs.systems) }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
+      - name: Run all rows and suites of a changed product
+        env:
+          SYSTEMS: ${{ matrix.systems }}
+        run: .ci/as-root ./faultline verify --required --systems "$SYSTEMS"
+      - uses: ./.github/actions/reports
+        if: failure() || cancelled()
+        with:
+          name: systems-${{ matrix.systems }}

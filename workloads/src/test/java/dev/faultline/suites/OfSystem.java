@@ -26,9 +26,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             return Optional.ofNullable(System.getProperty("faultline.systems")).map(names -> List.of(names.split(",")));
         }
 
-        /** Without {@code --systems}, every system is included. */
+        /** Without {@code --systems}, every system is included. The Compose file of a published bug counts as its product. */
         static boolean includes(String system) {
-            return names().map(names -> names.contains("all") || names.contains(system))
+            String product = system.replaceFirst("^workloads/published-bugs/([^/]+)/.*", "$1");
+            return names().map(names -> names.contains("all") || names.contains(product))
                     .orElse(true);
         }
 

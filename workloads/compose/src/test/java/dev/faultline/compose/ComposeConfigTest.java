@@ -1,7 +1,7 @@
 package dev.faultline.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,9 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,13 +24,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A project means here what it means to {@code docker compose config}. Each folder of {@code src/test/compose-config} is one project, with
  * the variables of the shell in {@code shell.env} and the output of Docker Compose 5.5.1 in {@code config.json}. To record the outputs again,
- * run this test with {@code -Dfaultline.record=true} and Compose on the PATH.
+ * run this test with {@code -Dfaultline.record=true} and that Compose's absolute path in {@code FAULTLINE_TEST_COMPOSE}.
+ *
+ * <p>The test ignores the Compose on the PATH. Version 2.38 reads some projects differently, and some builds do not report their version.
  */
 class ComposeConfigTest {
     private static final Path PROJECTS =
             Path.of("src/test/compose-config").toAbsolutePath().normalize();
     private static final String HERE = "/PROJECTS";
-    private static Optional<List<String>> compose = Optional.empty();
+    private static final String COMPOSE = System.getenv().getOrDefault("FAULTLINE_TEST_COMPOSE", "");
 
     @TempDir
     Path scratch;
@@ -40,19 +40,6 @@ class ComposeConfigTest {
     static List<String> projects() throws IOException {
         try (Stream<Path> folders = Files.list(PROJECTS)) {
             return ContainerView.sorted(folders.map(Path::getFileName).toList());
-        }
-    }
-
-    @BeforeAll
-    static void findCompose() {
-        compose = Stream.of(List.of("docker", "compose"), List.of("docker-compose"))
-                .filter(command -> output(command, PROJECTS, Map.of(), Redirect.DISCARD, "version", "--short")
-                        .filter(version -> !version.startsWith("1."))
-                        .isPresent())
-                .findFirst();
-        if (compose.isEmpty()) {
-            System.err.println("SKIPPED: Docker Compose 2 or newer is not on the PATH, so Compose files are compared"
-                    + " with its recorded output only");
         }
     }
 
@@ -68,8 +55,7 @@ class ComposeConfigTest {
 
     @ParameterizedTest
     @MethodSource("projects")
-    void agrees_with_the_installed_compose(String project) throws IOException {
-        assumeTrue(compose.isPresent(), "Docker Compose 2 or newer is not on the PATH");
+    void agrees_with_the_pinned_compose(String project) throws IOException {
         assertAgrees(project, live(project));
     }
 
@@ -124,33 +110,18 @@ class ComposeConfigTest {
         return Files.exists(file) ? EnvFile.readRaw(file, "shell.env", name -> null) : Map.of();
     }
 
-    private static String live(String project) {
-        return output(
-                        compose.orElseThrow(),
-                        PROJECTS.resolve(project),
-                        shell(project),
-                        Redirect.INHERIT,
-                        "config",
-                        "--format",
-                        "json")
-                .orElseThrow(() -> new AssertionError("Compose rejects " + project));
-    }
-
-    /** Empty where the command is missing or fails. */
-    private static Optional<String> output(
-            List<String> command, Path folder, Map<String, String> environment, Redirect errors, String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Stream.concat(command.stream(), Stream.of(arguments)).toList())
-                .directory(folder.toFile())
-                .redirectError(errors);
+    private static String live(String project) throws IOException {
+        assumeFalse(COMPOSE.isEmpty(), "FAULTLINE_TEST_COMPOSE does not name the pinned Docker Compose");
+        ProcessBuilder builder = new ProcessBuilder(COMPOSE, "config", "--format", "json")
+                .directory(PROJECTS.resolve(project).toFile())
+                .redirectError(Redirect.INHERIT);
         builder.environment().keySet().retainAll(List.of("PATH", "HOME", "DOCKER_CONFIG"));
-        builder.environment().putAll(environment);
-        try {
-            Process process = builder.start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.onExit().join().exitValue() == 0 ? Optional.of(output) : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        builder.environment().putAll(shell(project));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.onExit().join().exitValue())
+                .as("the exit code of Compose for %s", project)
+                .isZero();
+        return output;
     }
 }
