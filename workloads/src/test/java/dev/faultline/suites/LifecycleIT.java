@@ -53,16 +53,24 @@ class LifecycleIT {
         assertThat(ours(live.pid())).isEmpty();
     }
 
+    /** The fault and the load would both outlast the 60 s within which the manual says that an interrupted run ends. */
     @Test
     void an_interrupted_run_heals_collects_judges_and_cleans_up() throws Exception {
         Harness run = Harness.start(
-                results, "run", "--faults=partition", "--targets=minority", "--fault-interval=1s", "--time-limit=600");
+                results,
+                "run",
+                "--faults=partition",
+                "--targets=minority",
+                "--fault-interval=1s",
+                "--fault-hold=200s",
+                "--time-limit=600");
         await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":value \"F1 cut"));
         run.interrupt();
-        await().atMost(TO_BEGIN).until(() -> !run.isAlive());
+        await().atMost(Duration.ofSeconds(60)).until(() -> !run.isAlive());
         // Whether the fault lasted long enough for its proof depends on when the signal came.
         assertThat(run.verdict().verdict()).isIn("valid", "unknown");
-        assertThat(run.faults().faults()).allMatch(window -> window.healEnd() != null);
+        assertThat(run.exitCode()).isEqualTo(run.verdict().verdict().equals("valid") ? 0 : 2);
+        assertThat(run.faults().faults()).hasSize(1).allMatch(window -> window.healEnd() != null);
         assertThat(run.folder().report()).isNotEmptyFile();
         assertThat(run.folder().logs("n1").resolve("etcd.log")).isNotEmptyFile();
         assertThat(ours(run.pid())).isEmpty();

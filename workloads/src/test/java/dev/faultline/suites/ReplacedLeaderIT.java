@@ -14,10 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.KeeperException.SessionExpiredException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -117,12 +121,14 @@ class ReplacedLeaderIT {
         }
     }
 
-    private Void read(Try attempt) {
-        Long seen = null;
+    private Void read(Try attempt) throws Exception {
+        Long seen;
         try (Registers registers = attempt.registers) {
             seen = registers.read("k");
-        } catch (Exception e) {
-            assertThat(e).isNotInstanceOf(AssertionError.class);
+            assertThat(seen).as("a value that was written").isBetween(1L, written);
+        } catch (ConnectionLossException | SessionExpiredException | TimeoutException e) {
+            // A leader drops its clients when it steps down. Any other exception is a bug in the client.
+            seen = null;
         }
         synchronized (attempt.tally) {
             attempt.tally.tries++;
@@ -132,12 +138,12 @@ class ReplacedLeaderIT {
         return null;
     }
 
-    /** Nobody may lead yet. */
+    /** Reads the value back, because quorum reads that always failed would never be stale either. There may be no leader yet. */
     private boolean writes(Node node) {
         try (Registers registers = zookeeper.registers(node, options("quorum"), Duration.ofSeconds(1))) {
             registers.write("k", written + 1);
             written++;
-            return true;
+            return Objects.equals(registers.read("k"), written);
         } catch (Exception e) {
             return false;
         }

@@ -118,9 +118,13 @@ class DraftTest {
 
     @Test
     void a_port_that_only_people_use_is_not_the_one_of_clients() throws IOException {
+        String doubt = "Guess: this is the port that serves requests.";
+
         assertThat(section("services: {mq: {image: 'rabbitmq:4-management', ports: ['8080:15672']}}"))
                 .contains("port: 5672\n")
-                .doesNotContain("change the port");
+                .doesNotContain(doubt);
+        assertThat(section("services: {mq: {image: 'rabbitmq:4', environment: {PORT: 5800}, expose: [5800]}}"))
+                .contains("port: 5800\n", doubt);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.faultline.harness.cluster.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
@@ -12,6 +13,9 @@ import dev.faultline.harness.net.Network;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,10 +24,21 @@ class DockerClusterIT {
     private final Clock clock = Clock.system();
 
     @Test
-    void five_nodes_are_ready_and_gone_after_close() {
-        Cluster cluster = Containerized.provider().provide("five", 5, Containerized.PORTS);
+    void five_nodes_start_at_the_same_time_and_are_gone_after_close() {
+        Set<String> starting = ConcurrentHashMap.newKeySet();
+        Cluster cluster = Containerized.provider()
+                .withMembers(node -> {
+                    starting.add(node);
+                    await("all nodes to be starting")
+                            .atMost(Duration.ofMinutes(1))
+                            .until(() -> starting.size() == 5);
+                    return Optional.empty();
+                })
+                .provide("five", 5, Containerized.PORTS);
         try (cluster) {
-            assertThat(cluster.names()).containsExactly("n1", "n2", "n3", "n4", "n5");
+            assertThat(cluster.names())
+                    .containsExactly("n1", "n2", "n3", "n4", "n5")
+                    .hasSameElementsAs(starting);
             assertThat(cluster.network().inForce()).isEmpty();
         }
         assertThat(withRun("five")).isZero();

@@ -124,8 +124,12 @@ class StartupIT {
         RunFolder folder = new RunFolder(path);
         Field field = new Field(cluster, system, NONE, Clock.system());
         cluster.each(cluster.nodes(), node -> system.start(node, cluster, NONE, true));
+        long began = field.clock().nanos();
         Optional<String> failure = new StartupWait(field, folder, note -> {}).failure(() -> false);
 
+        assertThat(Duration.ofNanos(field.clock().nanos() - began))
+                .as("the wait ends with the program, not at its time limit")
+                .isLessThan(field.timeout(system.startsWithin()));
         Path log = path.resolve("node logs/n1/program.log");
         assertThat(failure)
                 .contains("program ended on n1 right after it was started; the last lines of " + log
