@@ -123,7 +123,7 @@ public final class Promises {
         promises.add(causal(Causality.CAUSAL_CONVERGENCE, keyBy, SESSIONS));
         promises.add(Promise.of(
                 SESSIONS,
-                SessionGuarantees.all().keyBy(keyBy),
+                SessionGuarantees.all().beginningAs(register()).keyBy(keyBy),
                 Stream.concat(
                                 Stream.of(Causality.CAUSAL_WEAK.word()),
                                 Arrays.stream(SessionGuarantee.values()).map(SessionGuarantee::word))
@@ -131,8 +131,9 @@ public final class Promises {
         promises.add(causal(Causality.PRAM, keyBy));
         promises.add(causal(Causality.CAUSAL_WEAK, keyBy));
         for (SessionGuarantee guarantee : SessionGuarantee.values()) {
-            promises.add(
-                    Promise.of(guarantee.word(), SessionGuarantees.of(guarantee).keyBy(keyBy)));
+            promises.add(Promise.of(
+                    guarantee.word(),
+                    SessionGuarantees.of(guarantee).beginningAs(register()).keyBy(keyBy)));
         }
         promises.add(Promise.of(
                 CONVERGENCE,
@@ -145,7 +146,10 @@ public final class Promises {
     }
 
     private Promise causal(Causality level, KeyBy keyBy, String... includes) {
-        return Promise.of(level.word(), CausalConsistency.of(level).keyBy(keyBy), includes);
+        return Promise.of(
+                level.word(),
+                CausalConsistency.of(level).beginningAs(register()).keyBy(keyBy),
+                includes);
     }
 
     private <S extends Model<S>> Promise linearizable(String model, KeyBy keyBy, String... includes) {

@@ -7,6 +7,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.linear.KeyBy;
+import dev.faultline.checkers.session.Causality;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Valid;
@@ -82,5 +83,18 @@ class WhatHoldsTest {
     @Test
     void what_can_only_be_asked_one_thing_says_so() {
         assertThatThrownBy(() -> Promises.of("unique-ids", KeyBy.NONE)).hasMessageContaining("give --model unique-ids");
+    }
+
+    @Test
+    void a_process_that_misses_its_own_write_breaks_the_weak_guarantees_if_nil_means_absent() {
+        History history = history("0 write 1 1; 0 read nil 1; 0 read nil nil");
+        List<String> weak = List.of("read-your-writes", "session-guarantees", Causality.CAUSAL.word());
+        for (boolean absent : new boolean[] {true, false}) {
+            assertThat(Promises.of("register", KeyBy.NONE, absent))
+                    .filteredOn(promise -> weak.contains(promise.name()))
+                    .extracting(promise -> promise.checker().check(history).word())
+                    .hasSameSizeAs(weak)
+                    .containsOnly(absent ? "invalid" : "valid");
+        }
     }
 }
