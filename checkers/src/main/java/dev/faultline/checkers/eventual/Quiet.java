@@ -6,7 +6,9 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.ProcessId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 record Quiet(int rank, long nanos, Set<ProcessId> crashed) {
     private static final Set<String> FAULTS = Set.of("inject", "kill", "pause");
     private static final List<String> FAULTS_BEGIN = List.of("start-", "bump", "strobe");
+
+    /** The step that ends each of the faults that Jepsen's combined nemesis overlaps. */
+    private static final Map<String, String> ENDED_BY = Map.of(
+            "kill", "start", "pause", "resume", "start-partition", "stop-partition", "start-packet", "stop-packet");
 
     static Quiet of(History history) {
         Set<ProcessId> crashed = new HashSet<>();
@@ -49,16 +55,25 @@ record Quiet(int rank, long nanos, Set<ProcessId> crashed) {
     }
 
     /**
-     * Returns the last nemesis event if it began a fault, which was then still active at the end, and otherwise null. A
-     * bare {@code start} restarts nodes if the history has a {@code kill}, and otherwise begins a fault.
+     * Returns the start of a fault that was still active at the end, or null. A bare {@code start} restarts nodes if the
+     * history has a {@code kill}, and otherwise begins a fault. A step of unknown meaning may have healed all faults.
      */
     static @Nullable Event unhealed(History history) {
         Event last = null;
         boolean kills = false;
+        Map<String, Event> activeByEnd = new TreeMap<>();
         for (Event event : history.events()) {
             if (!event.process().isClient()) {
                 last = event;
                 kills |= event.function().equals("kill");
+                String end = ENDED_BY.get(event.function());
+                if (end != null) {
+                    activeByEnd.put(end, event);
+                } else if (ENDED_BY.containsValue(event.function())) {
+                    activeByEnd.remove(event.function());
+                } else {
+                    activeByEnd.clear();
+                }
             }
         }
         if (last == null) {
@@ -68,6 +83,6 @@ record Quiet(int rank, long nanos, Set<ProcessId> crashed) {
         boolean begins = FAULTS.contains(function)
                 || FAULTS_BEGIN.stream().anyMatch(function::startsWith)
                 || (function.equals("start") && !kills);
-        return begins ? last : null;
+        return begins ? last : activeByEnd.values().stream().findFirst().orElse(null);
     }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ConvergenceCheckerTest {
@@ -304,5 +305,18 @@ class ConvergenceCheckerTest {
                                 : Event.ok(process, "write", call.value())));
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "start-partition kill start, unknown",
+        "pause start-partition stop-partition, unknown",
+        "start-partition kill start stop-partition, invalid",
+        "start-partition heal pause resume, invalid"
+    })
+    void replicas_may_differ_until_all_overlapping_faults_have_ended(String steps, String verdict) {
+        Event[] faults = Stream.of(steps.split(" ")).map(step -> fault(step)[0]).toArray(Event[]::new);
+        History history = history(write("n1", 1), write("n2", 2), faults, read("n1", 1L), read("n2", 2L));
+        assertThat(CHECKER.check(history).word()).isEqualTo(verdict);
     }
 }
