@@ -3,6 +3,7 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.collections.TaskWitness.Breach;
 import dev.faultline.checkers.collections.TaskWitness.Kind;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * time is linear in the number of tasks that were listed.
  */
 public final class TaskChecker implements Checker, TellsLosses {
+    private static final Keyword DONE = Keyword.of("done");
 
     @Override
     public String name() {
@@ -137,7 +139,7 @@ public final class TaskChecker implements Checker, TellsLosses {
                     breach(Kind.MORE_THAN_ONCE, row.get(0), task, list);
                 }
                 task.listed |= isFinal;
-                task.done |= isFinal && effects > 0 && "done".equals(row.get(1));
+                task.done |= isFinal && effects > 0 && ("done".equals(row.get(1)) || DONE.equals(row.get(1)));
             }
         }
 

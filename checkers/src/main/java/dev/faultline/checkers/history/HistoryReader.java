@@ -282,6 +282,11 @@ final class HistoryReader {
                     return false;
                 }
             }
+        } catch (HistoryFormatException e) {
+            // The scanner also rejects some valid layouts, such as a line break before "]", so the parser decides.
+            source.reset();
+            parser.restart();
+            return false;
         } catch (IllegalArgumentException e) {
             source.reset();
             throw new HistoryFormatException(source.file(), line, source.column(), String.valueOf(e.getMessage()));

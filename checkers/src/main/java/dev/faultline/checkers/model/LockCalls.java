@@ -1,6 +1,7 @@
 package dev.faultline.checkers.model;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.ProcessId;
 import java.util.Set;
 
 /** The function names that acquire and release a lock. */
@@ -16,5 +17,10 @@ public final class LockCalls {
 
     static boolean acquires(Operation operation) {
         return acquires(operation.function());
+    }
+
+    /** The format of the message for an illegal step. As an argument, the owner would be printed as EDN. */
+    static String heldBy(String function, ProcessId owner) {
+        return function + ", but process " + owner.toString().replace("%", "%%") + " holds it";
     }
 }

@@ -21,14 +21,14 @@ public record OwnerMutex(@Nullable Held held) implements Model<OwnerMutex> {
             case "acquire", "lock" ->
                 held == null
                         ? to(new OwnerMutex(new Held(op.process())))
-                        : illegal("acquire, but process " + held.owner + " holds it");
+                        : illegal(LockCalls.heldBy("acquire", held.owner));
             case "release", "unlock" -> {
                 if (held == null) {
                     yield illegal("release, but the lock is free");
                 }
                 yield held.owner.equals(op.process())
                         ? to(new OwnerMutex())
-                        : illegal("release, but process " + held.owner + " holds it");
+                        : illegal(LockCalls.heldBy("release", held.owner));
             }
             default -> illegal("the model has no function %s", op.function());
         };

@@ -34,7 +34,7 @@ public record ReentrantMutex(@Nullable Held held) implements Model<ReentrantMute
         }
         return held.owner.equals(process)
                 ? to(new ReentrantMutex(new Held(process, held.times + 1)))
-                : illegal("acquire, but process " + held.owner + " holds it");
+                : illegal(LockCalls.heldBy("acquire", held.owner));
     }
 
     private Step<ReentrantMutex> release(ProcessId process) {
@@ -42,7 +42,7 @@ public record ReentrantMutex(@Nullable Held held) implements Model<ReentrantMute
             return illegal("release, but the lock is free");
         }
         if (!held.owner.equals(process)) {
-            return illegal("release, but process " + held.owner + " holds it");
+            return illegal(LockCalls.heldBy("release", held.owner));
         }
         return to(new ReentrantMutex(held.times == 1 ? null : new Held(process, held.times - 1)));
     }

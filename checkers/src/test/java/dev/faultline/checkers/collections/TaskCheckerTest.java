@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.Scale;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -238,5 +239,12 @@ class TaskCheckerTest {
             }
         }
         return told;
+    }
+
+    @Test
+    void a_state_may_be_a_keyword() {
+        assertThat(find(all(submitted(0, 1), listed(0, List.of(1L, Keyword.of("done"), 1L, "n1"))))
+                        .verdict())
+                .isInstanceOf(Valid.class);
     }
 }

@@ -199,4 +199,12 @@ class HistoryReaderTest {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return HistoryReader.read(new ByteArrayInputStream(bytes), "text", bytes.length, ignored);
     }
+
+    @Test
+    void anyBlankMayPrecedeTheEndOfAVector() throws IOException {
+        String event = "{:type :invoke, :process 0, :f :write, :value [1 [2%1$s]%1$s]}";
+        for (String blank : List.of("\n", "\r\n  ", "\t", " ; comment\n", " #_3")) {
+            assertThat(read(event.formatted(blank))).isEqualTo(read(event.formatted("")));
+        }
+    }
 }

@@ -3,9 +3,11 @@ package dev.faultline.checkers.linear;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.model.CasRegisterObserved;
 import dev.faultline.checkers.model.Model;
@@ -13,6 +15,8 @@ import dev.faultline.checkers.model.MultiRegister;
 import dev.faultline.checkers.model.Mutex;
 import dev.faultline.checkers.model.Nondeterministic;
 import dev.faultline.checkers.model.OwnerMutex;
+import dev.faultline.checkers.model.ReentrantMutex;
+import dev.faultline.checkers.model.Step;
 import dev.faultline.checkers.model.UnorderedQueue;
 import java.util.Arrays;
 import java.util.List;
@@ -150,5 +154,22 @@ class ModelsInChecksTest {
         assertThat(verdict(Nondeterministic.of(new Die(1)), Arrays.copyOf(events, 4)))
                 .isEqualTo("valid");
         assertThat(verdict(Nondeterministic.of(new Die(1)), events)).isEqualTo("invalid");
+    }
+
+    @Test
+    void theNameOfALocksOwnerIsNoFormat() {
+        ProcessId owner = new ProcessId("fe80::1%eth0");
+        for (String function : List.of("acquire", "release")) {
+            History history = History.of(
+                    Event.of(EventType.INVOKE, owner, "acquire", null), Event.of(EventType.OK, owner, "acquire", null),
+                    Event.invoke(1, function, null), Event.ok(1, function, null));
+            assertThat(List.of(secondStep(new OwnerMutex(), history), secondStep(new ReentrantMutex(), history)))
+                    .containsOnly(function + ", but process " + owner + " holds it");
+        }
+    }
+
+    private static <S extends Model<S>> String secondStep(S model, History history) {
+        S held = ((Step.Next<S>) model.step(history.operations().get(0))).state();
+        return ((Step.Illegal<S>) held.step(history.operations().get(1))).message();
     }
 }
