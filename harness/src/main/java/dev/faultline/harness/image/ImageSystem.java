@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -263,8 +264,12 @@ final class ImageSystem
 
     @Override
     public Duration healthApart() {
+        Map<Node, Guests> known;
+        synchronized (hosts) {
+            known = new HashMap<>(hosts);
+        }
         boolean costly =
-                hosts.entrySet().stream().anyMatch(host -> host.getValue().hasCheck(host.getKey()));
+                known.entrySet().stream().anyMatch(host -> host.getValue().hasCheck(host.getKey()));
         return costly ? CHECKS_APART : Duration.ZERO;
     }
 

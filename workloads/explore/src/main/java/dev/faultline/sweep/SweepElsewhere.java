@@ -63,7 +63,7 @@ public final class SweepElsewhere implements SweepExecutor {
 
     @Override
     public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> told) throws InterruptedException {
-        Thread asker = daemon("sweep-tests", () -> ask(tests));
+        Thread asker = daemon("sweep-tests", () -> ask(tests), () -> {});
         try (Scratch scratch = new Scratch(results)) {
             openLanes(scratch, told);
             lanes.awaitAdvanceInterruptibly(lanes.arrive());
@@ -94,13 +94,7 @@ public final class SweepElsewhere implements SweepExecutor {
         for (; opened < PARCELS_PER_CORE * machines.cores(); opened++) {
             int lane = opened;
             lanes.register();
-            daemon("sweep-" + lane, () -> {
-                try {
-                    work(lane, scratch, told);
-                } finally {
-                    lanes.arriveAndDeregister();
-                }
-            });
+            daemon("sweep-" + lane, () -> work(lane, scratch, told), lanes::arriveAndDeregister);
         }
     }
 
@@ -151,8 +145,8 @@ public final class SweepElsewhere implements SweepExecutor {
         void perform() throws InterruptedException;
     }
 
-    /** A failure in any thread stops the sweep. */
-    private Thread daemon(String name, Work work) {
+    /** A failure in any thread stops the sweep, and is recorded before {@code ended} runs. */
+    private Thread daemon(String name, Work work, Runnable ended) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -162,6 +156,8 @@ public final class SweepElsewhere implements SweepExecutor {
                     } catch (RuntimeException | Error e) {
                         failure.compareAndSet(null, e);
                         stop();
+                    } finally {
+                        ended.run();
                     }
                 },
                 name);

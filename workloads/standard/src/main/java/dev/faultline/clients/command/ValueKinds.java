@@ -26,9 +26,10 @@ final class ValueKinds {
             (isKeyed(list) ? list.subList(list.size() - 1, list.size()) : list).forEach(this::given);
         } else if (value instanceof Map<?, ?> map) {
             map.values().forEach(this::given);
-        } else {
-            numbers |= value instanceof Number;
-            texts |= value instanceof String;
+        } else if (value instanceof Number) {
+            numbers = true;
+        } else if (value instanceof String) {
+            texts = true;
         }
     }
 
