@@ -54,19 +54,21 @@ class PairRunsTest {
     }
 
     @Test
-    void a_pair_whose_second_fault_was_not_proved_is_tried_alone_once_all_were_tried() {
+    void both_pairs_of_a_fault_that_was_not_proved_are_tried_alone_once_all_were_tried() {
         PairRuns runs = begun();
         FaultChain first = runs.next().orElseThrow();
         runs.ended(first, verdict("unknown", "F3 (kill n1) has no proof: it lives"), "again");
-        assertThat(runs.record().tried()).filteredOn(pair -> !pair.valid()).hasSize(1);
+        assertThat(runs.record().tried()).filteredOn(pair -> !pair.valid()).hasSize(2);
         List<FaultChain> rest = new ArrayList<>();
         for (Optional<FaultChain> next = runs.next(); next.isPresent(); next = runs.next()) {
             rest.add(next.get());
             runs.ended(next.get(), next.get().pairs().size() == 1 ? verdict("invalid") : VALID, "again");
         }
-        FaultPair spoiled = first.pairs().get(1);
-        assertThat(rest.get(rest.size() - 1).pairs()).containsExactly(spoiled);
-        assertThat(runs.record().failures()).extracting(Tried::pair).contains(spoiled);
+        List<FaultPair> spoiled = first.pairs().subList(1, 3);
+        assertThat(rest.subList(rest.size() - 2, rest.size()))
+                .flatExtracting(FaultChain::pairs)
+                .containsExactlyInAnyOrderElementsOf(spoiled);
+        assertThat(runs.record().failures()).extracting(Tried::pair).containsAll(spoiled);
     }
 
     @Test
@@ -78,6 +80,6 @@ class PairRunsTest {
         assertThat(Spoiled.pairs(chain, verdict("unknown", "the cluster did not recover")))
                 .isEqualTo(all);
         assertThat(Spoiled.pairs(chain, verdict("unknown", "F1 (kill n1) has no proof", "etcd had exited after F4")))
-                .containsExactly(all.get(0), all.get(2));
+                .containsExactly(all.get(0), all.get(2), all.get(3));
     }
 }

@@ -20,7 +20,7 @@ public final class Spoiled {
 
     /**
      * Returns no pair for a valid run. If every cause of an unknown verdict names a fault, it returns the pairs that
-     * end with those faults. Otherwise all pairs are suspect.
+     * contain those faults. Otherwise all pairs are suspect.
      */
     public static List<FaultPair> pairs(FaultChain chain, VerdictRecord verdict) {
         List<FaultPair> all = chain.pairs();
@@ -33,8 +33,8 @@ public final class Spoiled {
             if (!fault.find()) {
                 return all;
             }
-            int second = Integer.parseInt(fault.group(1)) - 1;
-            named.add(all.get(Math.min(Math.max(second - 1, 0), all.size() - 1)));
+            int position = Math.min(Math.max(Integer.parseInt(fault.group(1)) - 1, 0), all.size());
+            named.addAll(all.subList(Math.max(position - 1, 0), Math.min(position + 1, all.size())));
         }
         return named.isEmpty() || verdict.verdict().equals("invalid") ? all : named;
     }
