@@ -67,13 +67,17 @@ final class SlowStartInjection implements Injection {
             Process victim = victims.getOrDefault(node.name(), NOBODY);
             Process successor = successors.getOrDefault(node.name(), NOBODY);
             Throttling throttling = seen.getOrDefault(node.name(), new Throttling(field, node));
-            proved &= !successor.equals(victim) && throttling.shows(slow.percent());
+            boolean restarted = successors.containsKey(node.name());
+            proved &= restarted && !successor.equals(victim) && throttling.shows(slow.percent());
             Map<String, Object> own = new TreeMap<>(throttling.numbers());
             own.put("killedPid", victim.pid());
             own.put("newPid", successor.pid());
             numbers.put(node.name(), own);
-            parts.add("on " + node + ", process " + victim.pid() + " is gone and process " + successor.pid()
-                    + " runs in its place; " + node + " " + throttling.summary());
+            parts.add("on " + node + ", process " + victim.pid() + " is gone and "
+                    + (restarted
+                            ? "process " + successor.pid() + " runs in its place"
+                            : "its restart was not confirmed")
+                    + "; " + node + " " + throttling.summary());
         }
         return new Evidence(
                 proved,

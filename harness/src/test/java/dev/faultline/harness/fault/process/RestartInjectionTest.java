@@ -96,4 +96,17 @@ class RestartInjectionTest {
         cluster.host("n1").limitsStay = true;
         assertThat(evidenceOf(new SlowStart(TWO, 5)).proved()).isFalse();
     }
+
+    @Test
+    void a_slow_start_whose_process_never_answers_is_not_proved() {
+        Injection injection = new SlowStart(TWO, 5).inject(cluster.field);
+        cluster.clock.pass(Duration.ofSeconds(2));
+        injection.observe();
+        cluster.system.answers = false;
+        assertThatThrownBy(injection::heal).hasMessageContaining("does not answer");
+
+        Evidence evidence = injection.evidence();
+        assertThat(evidence.proved()).isFalse();
+        assertThat(evidence.summary()).contains("is gone and its restart was not confirmed");
+    }
 }
