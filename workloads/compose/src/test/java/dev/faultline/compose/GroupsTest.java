@@ -114,4 +114,12 @@ class GroupsTest {
         assertThat(system.ports().client()).containsExactly(8080, 80);
         assertThat(system.hostSettings("n3").aliases()).contains("app", "app-2");
     }
+
+    @Test
+    void a_label_file_gives_the_zone_unless_labels_does() throws IOException {
+        Files.writeString(folder.resolve("db.labels"), "# placement\nfaultline.zone=b\n");
+        Topology topology = read(FILE.replace("image: db", "image: db, label_file: db.labels"))
+                .topology(NODES);
+        assertThat(topology.members()).extracting(Member::zone).startsWith("a", "b", null);
+    }
 }

@@ -63,7 +63,7 @@ public final class Environment {
     }
 
     /** An env file may refer to the project's variables, else to the service's {@code own}, else to those of earlier files. */
-    private static void read(Setting file, Map<String, String> own, Map<String, String> variables) {
+    static void read(Setting file, Map<String, String> own, Map<String, String> variables) {
         boolean alone = file.isText();
         if (!alone) {
             file.allow(List.of("path", "required", "format"));

@@ -20,6 +20,7 @@ public final class Program {
             "tty",
             "stdin_open",
             "labels",
+            "label_file",
             "platform",
             "restart",
             "runtime");
@@ -53,10 +54,10 @@ public final class Program {
         service.get("tty", Setting::yes).ifPresent(tty -> traits.add((command, host, cluster) -> command.withTty(tty)));
         service.get("stdin_open", Setting::yes)
                 .ifPresent(open -> traits.add((command, host, cluster) -> command.withStdinOpen(open)));
-        service.get("labels").ifPresent(labels -> {
-            Map<String, String> all = pairs(labels);
-            traits.add((command, host, cluster) -> command.withLabels(all));
-        });
+        Map<String, String> labels = labels(service);
+        if (!labels.isEmpty()) {
+            traits.add((command, host, cluster) -> command.withLabels(labels));
+        }
         return ContainerSetting.all(traits);
     }
 
@@ -111,5 +112,14 @@ public final class Program {
             }
         }
         return pairs;
+    }
+
+    /** Those under {@code labels} override those from {@code label_file}, which has the format of an env file. */
+    static Map<String, String> labels(Setting service) {
+        Map<String, String> labels = new TreeMap<>();
+        service.get("label_file")
+                .ifPresent(files -> files.each().forEach(file -> Environment.read(file, Map.of(), labels)));
+        service.get("labels", Program::pairs).ifPresent(labels::putAll);
+        return labels;
     }
 }

@@ -60,9 +60,7 @@ public record Service(
 
     /** The value of its label {@code faultline.zone}. */
     public Optional<String> zone() {
-        return at.get("labels", Program::pairs)
-                .map(labels -> labels.get("faultline.zone"))
-                .filter(zone -> !zone.isEmpty());
+        return Optional.ofNullable(Program.labels(at).get("faultline.zone")).filter(zone -> !zone.isEmpty());
     }
 
     /** @param owner the container's node; empty for an auxiliary container */

@@ -56,7 +56,6 @@ final class ServiceKeys {
             "attach",
             "develop",
             "annotations",
-            "label_file",
             "pull_refresh_after");
 
     private static final List<String> ALL = Stream.of(
