@@ -2,6 +2,16 @@ package dev.faultline.harness.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.linear.Linearizability;
+import dev.faultline.checkers.model.Register;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.Registers;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -11,6 +21,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -156,5 +167,41 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
         assertThat(100 * replies.served() / replies.total()).isGreaterThanOrEqualTo(55);
         assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo("invalid");
         assertThat(verdict.sentence()).contains("not counting the waits");
+    }
+
+    /** From 23 s on, reads return a value that nobody wrote. */
+    private record LateGarbage(Writes writes) implements Workload<Registers> {
+        @Override
+        public boolean runsOn(SystemUnderTest system) {
+            return true;
+        }
+
+        @Override
+        public Registers open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
+            return writes.open(system, node, options, timeout);
+        }
+
+        @Override
+        public Generator operations(Shape shape, Options options) {
+            return writes.operations(shape, options);
+        }
+
+        @Override
+        public Completion apply(Registers registers, Invocation call) {
+            return call.function().equals("read") && after(23, call)
+                    ? Completion.ok(-1L)
+                    : writes.apply(registers, call);
+        }
+
+        @Override
+        public Checker checker(Options options) {
+            return Linearizability.of(new Register());
+        }
+    }
+
+    @Test
+    void a_violation_stops_the_run_in_the_part_that_a_wait_has_added() throws Exception {
+        VerdictRecord verdict = run(new LateGarbage(SLOW_FAILOVER), killsWith(Setting.STOP_ON_VIOLATION, "yes"), 1);
+        assertThat(verdict.story()).anyMatch(line -> line.startsWith("This violation stopped the run "));
     }
 }

@@ -115,7 +115,7 @@ abstract class RunsWithRefusedWrites {
         return test.nodes(3).rate(20).timeLimit(Duration.ofSeconds(20)).recoveryTime(Duration.ofSeconds(20));
     }
 
-    VerdictRecord run(Writes workload, UnaryOperator<TestBuilder> options, long seed) throws Exception {
+    VerdictRecord run(Workload<Registers> workload, UnaryOperator<TestBuilder> options, long seed) throws Exception {
         SimulatedProvider provider = new SimulatedProvider(0);
         dev.faultline.harness.run.Test test = options.apply(
                         withUsualLoad(new TestBuilder(new SimulatedSystem(provider), workload))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.faultline.cli.internal.ci.Baseline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,5 +152,28 @@ class CiReportsTest {
 
         assertThat(ended.code()).isEqualTo(254);
         assertThat(history).hasContent(STALE_READ);
+    }
+
+    @Test
+    void a_baseline_sets_its_bound_by_the_worse_of_its_metrics_with_and_without_waits() throws Exception {
+        Path latest = folder.resolve("results/latest");
+        paused("4s", "--seed", "5", "--rate", "20");
+        Path worse = latest.toRealPath();
+        paused("2s", "--seed", "5", "--rate", "20");
+        Path better = latest.toRealPath();
+        String bound = availabilityBound(worse);
+        assertThat(availabilityBound(better)).isNotEqualTo(bound);
+
+        Files.write(better.resolve("metrics-without-waits.json"), Files.readAllBytes(worse.resolve("metrics.json")));
+        Files.write(worse.resolve("metrics-without-waits.json"), Files.readAllBytes(better.resolve("metrics.json")));
+
+        assertThat(List.of(availabilityBound(better), availabilityBound(worse))).containsOnly(bound);
+    }
+
+    private static String availabilityBound(Path run) {
+        return Baseline.read(run, List.of()).objectives().stream()
+                .filter(bound -> bound.startsWith("availability"))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -4,15 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Directories;
+import dev.faultline.harness.measure.history.Reply;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,5 +76,25 @@ class FileGatewayTest {
         assertThatThrownBy(() -> files.create("d/a")).isInstanceOf(IOException.class);
         answers("ok\n");
         assertThatThrownBy(() -> files.create("d/b")).isInstanceOf(IOException.class);
+    }
+
+    /** Only the image has Hadoop's classes, so the response comes from the gateway's source. */
+    @Test
+    void a_lease_conflict_of_hdfs_counts_as_an_answer() throws Exception {
+        String source = Files.readString(
+                Path.of("../systems/files/image/src/main/java/dev/faultline/images/hdfs/Gateway.java"));
+        answers(Pattern.compile("LEASE_CONFLICT = \"(.*)\"")
+                        .matcher(source)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1)
+                + "\n");
+
+        assertThatThrownBy(() -> files.append("d/a", "1\n")).isInstanceOfSatisfying(DefiniteFailure.class, failure -> {
+            Operation call = new Operation(
+                    ProcessId.client(0), "append", null, null, Outcome.FAIL, 0, 1, 0, 1, "n1", failure.getMessage());
+            assertThat(Reply.to(call, Set.of())).isEqualTo(Reply.ANSWERED);
+        });
     }
 }
