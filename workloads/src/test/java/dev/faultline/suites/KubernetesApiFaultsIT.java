@@ -133,7 +133,7 @@ class KubernetesApiFaultsIT {
             ---
             {apiVersion: v1, kind: ConfigMap, metadata: {name: etcd-extra, namespace: default}}
             """);
-        String command = "run --system=" + system + " --faults=pod-evict --allow=cluster-wide";
+        String command = "run --system=" + system + " --seed=1 --rate=30 --faults=pod-evict --allow=cluster-wide";
         String extras = "get clusterrole,configmap --field-selector=metadata.name=etcd-extra --output=name";
         assertThat(KUBERNETES.run(directory, 254, command).output()).contains("ConfigMap etcd-extra in default");
 

@@ -52,13 +52,13 @@ class KubernetesHarmIT {
         etcd.start(RunningEtcd.OPT_IN, change.apply(RunningEtcd.manifests().replaceFirst(" *livenessProbe:.*\n", "")));
     }
 
-    private Harness attach(Kubectl user, int seconds, String faults) throws IOException {
+    private Harness attach(Kubectl user, int seconds, String faults, String... options) throws IOException {
         Path schedule =
                 Files.writeString(directory.resolve("schedule.json"), "{\"version\": 2, \"faults\": [" + faults + "]}");
         return KUBERNETES.start(
                 directory,
                 "run --seed=1 --rate=30 --time-limit=" + seconds + " --schedule=" + schedule + " "
-                        + etcd.options(user));
+                        + (etcd.options(user) + " " + String.join(" ", options)).strip());
     }
 
     private void awaitReadiness(Duration limit, String expected) {
@@ -138,7 +138,8 @@ class KubernetesHarmIT {
         startEtcd(text -> text);
         require("operations: [UPDATE], resources: [pods]", "!oldObject.spec.containers[0].image.startsWith('HELD')");
 
-        Harness run = attach(etcd.tester(directory), 5, KILL);
+        // The pod cannot come back while the policy holds, so a longer wait would show nothing more.
+        Harness run = attach(etcd.tester(directory), 5, KILL, "--recovery-time=10s");
 
         assertThat(run.exitCode()).as(run.output()).isEqualTo(2);
         assertThat(run.output()).contains("FAILED", "denied request").doesNotContain("faults and tools removed");
