@@ -27,10 +27,13 @@ jobs:
           path: results/nightly/nightly.json
           key: nightly-${{ github.run_id }}
           restore-keys: nightly-
+      # BuildKit would keep the layers of a removed image in its cache.
       - name: The matrix, until the time is up
         env:
           BUDGET: ${{ inputs.budget || '3h' }}
-        run: .ci/as-root ./faultline nightly --budget "$BUDGET"
+        run: >-
+          .ci/as-root DOCKER_BUILDKIT=0 FAULTLINE_JAVA_OPTS=-Dfaultline.betweenSystems=.ci/remove-product-images
+          ./faultline nightly --budget "$BUDGET"
       # Thousands of pairs: each night goes on where the last one ended.
       - uses: actions/cache/restore@v5
         if: ${{ !cancelled() }}

@@ -40,6 +40,11 @@ final class IndependentRuns {
         this.console = console;
     }
 
+    /** Makes later runs prepare their providers again, which builds any image that was removed meanwhile. */
+    void forgetProviders() {
+        providers.clear();
+    }
+
     End run(TestOptions options, Seed seed) throws InterruptedException {
         try {
             ProviderSource source = options.source();

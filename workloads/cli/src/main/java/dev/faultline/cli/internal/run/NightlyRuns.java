@@ -23,11 +23,15 @@ import java.util.function.BooleanSupplier;
 
 /** Runs the tests of a nightly run, each time with the next seed. A crash costs one run and not the night. */
 final class NightlyRuns {
+    /** The system property that names a program to run between two systems. Faultline's own workflow frees its disk with it. */
+    static final String BETWEEN_SYSTEMS = "faultline.betweenSystems";
+
     private final IndependentRuns runs;
     private final Path results;
     private final Clock clock;
     private final Console console;
     private long nextSeed;
+    private String lastSystem = "";
 
     NightlyRuns(Seed first, Path results, Clock clock, Console console) {
         this.runs = new IndependentRuns(results, console);
@@ -42,6 +46,7 @@ final class NightlyRuns {
      * The result is that of the last try.
      */
     Ran turn(Entry entry, BooleanSupplier stopping) throws InterruptedException {
+        changeTo(entry.options().system);
         long began = clock.nanos();
         Optional<PublishedBug> bug = entry.listed().bug();
         Optional<End> noImage = buildImage(entry.listed().imageCommand());
@@ -85,6 +90,22 @@ final class NightlyRuns {
         if (command.isEmpty()) {
             return Optional.empty();
         }
+        Optional<String> why = execute(command).map(problem -> "the image could not be built, because " + problem);
+        why.ifPresent(text -> console.line("CRASHED  " + text));
+        return why.map(Crashed::new);
+    }
+
+    private void changeTo(String system) throws InterruptedException {
+        String program = System.getProperty(BETWEEN_SYSTEMS, "");
+        if (!program.isEmpty() && !lastSystem.isEmpty() && !lastSystem.equals(system)) {
+            execute(List.of(program)).ifPresent(console::line);
+            runs.forgetProviders();
+        }
+        lastSystem = system;
+    }
+
+    /** Returns what went wrong, if anything did. */
+    private static Optional<String> execute(List<String> command) throws InterruptedException {
         List<String> words = new ArrayList<>(command);
         words.set(0, NightlyTests.top().resolve(command.get(0)).toString());
         String problem;
@@ -105,8 +126,6 @@ final class NightlyRuns {
         } catch (IOException e) {
             problem = "did not start: " + e.getMessage();
         }
-        String why = "the image could not be built, because `" + String.join(" ", command) + "` " + problem;
-        console.line("CRASHED  " + why);
-        return Optional.of(new Crashed(why));
+        return Optional.of("`" + String.join(" ", command) + "` " + problem);
     }
 }
