@@ -31,6 +31,7 @@ class OwnSystemProjectIT {
     @TempDir
     Path folder;
 
+    /** No run causes an election, during which Debian's NATS 2.9 sometimes loses entries or stalls. */
     @Test
     @Tag("slow")
     void what_it_loses_is_found_and_reads_of_any_replica_are_found_stale() throws Exception {
@@ -38,19 +39,15 @@ class OwnSystemProjectIT {
 
         LentHosts.docker("tag", ImageBuild.of(folder), IMAGE); // Testcontainers knows images by name
 
-        ExampleProject project = ExampleProject.verified(
-                "nats-suite",
-                "-Dnats.image=" + IMAGE,
-                "-Dit.test=JournalIT,NatsIT#registersAreStaleWhereAnyReplicaAnswers");
+        ExampleProject project =
+                ExampleProject.verified("nats-suite", "-Dnats.image=" + IMAGE, "-Dit.test=RetentionIT,DirectReadsIT");
 
-        assertThat(project.failures("com.example.nats.NatsIT").values())
+        assertThat(project.failures("com.example.nats.DirectReadsIT").values())
                 .as(String.join("\n", project.output()))
                 .containsExactly("");
-        // Debian's NATS 2.9 loses acknowledged entries in some runs: then that must be what is found.
-        assertThat(project.failures("com.example.nats.JournalIT").values())
+        assertThat(project.failures("com.example.nats.RetentionIT").values())
                 .as(String.join("\n", project.output()))
-                .singleElement()
-                .matches(failure -> failure.isEmpty() || failure.contains("acknowledged operations are gone"));
+                .containsExactly("", "");
     }
 
     /** What images of nodes are made from. */

@@ -32,7 +32,9 @@ public final class Nats implements SystemSource {
             .name("nats")
             .ports(Ports.client(4222, 8222).peer(6222))
             .data("/data")
-            .options(Option.oneOf("reads", "who answers: the stream's leader, or any replica", "leader", "direct"))
+            .options(
+                    Option.oneOf("reads", "who answers: the stream's leader, or any replica", "leader", "direct"),
+                    Option.number("max-messages", "how many messages the stream keeps, or -1 for all", -1, -1))
             .once(NatsClient::makeStream)
             .leader(LeaderFinder.told(NatsClient::streamLeader))
             .client(Registers.Offered.class, (node, options, timeout) -> new NatsClient(node, timeout))

@@ -61,6 +61,7 @@ final class NatsClient implements VersionedRegisters, ClientProcess {
                     .subjects("register.>", "journal")
                     .replicas(Math.min(5, cluster.nodes().size()))
                     .allowDirect(options.get("reads").equals("direct"))
+                    .maxMessages(options.number("max-messages"))
                     .build());
         }
     }

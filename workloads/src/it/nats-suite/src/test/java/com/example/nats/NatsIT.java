@@ -24,10 +24,4 @@ class NatsIT {
     void registersAreLinearizableWithoutCompareAndSet(ChaosRun run) {
         assertThat(run).isValid();
     }
-
-    @Test
-    @Option("reads=direct")
-    void registersAreStaleWhereAnyReplicaAnswers(ChaosRun run) {
-        assertThat(run).isInvalid().because("is not linearizable");
-    }
 }
