@@ -47,7 +47,12 @@ abstract class RunsWithRefusedWrites {
     RunFolder folder;
 
     /** Reads always succeed. Each write has a value of its own. */
-    record Writes(int readsPerWrite, long operations, Predicate<Invocation> refused) implements Workload<Registers> {
+    record Writes(int readsPerWrite, long operations, Predicate<Invocation> refused, String error)
+            implements Workload<Registers> {
+        Writes(int readsPerWrite, long operations, Predicate<Invocation> refused) {
+            this(readsPerWrite, operations, refused, "read-only");
+        }
+
         Writes(Predicate<Invocation> refused) {
             this(1, Long.MAX_VALUE, refused);
         }
@@ -79,7 +84,7 @@ abstract class RunsWithRefusedWrites {
         @Override
         public Completion apply(Registers registers, Invocation invocation) {
             return invocation.function().equals("write") && refused.test(invocation)
-                    ? Completion.fail(invocation.value(), "read-only")
+                    ? Completion.fail(invocation.value(), error)
                     : Completion.ok(invocation.value());
         }
 
@@ -110,7 +115,7 @@ abstract class RunsWithRefusedWrites {
         return test.nodes(3).rate(20).timeLimit(Duration.ofSeconds(20)).recoveryTime(Duration.ofSeconds(20));
     }
 
-    VerdictRecord run(Writes workload, UnaryOperator<TestBuilder> options, long seed) throws Exception {
+    VerdictRecord run(Workload<Registers> workload, UnaryOperator<TestBuilder> options, long seed) throws Exception {
         SimulatedProvider provider = new SimulatedProvider(0);
         dev.faultline.harness.run.Test test = options.apply(
                         withUsualLoad(new TestBuilder(new SimulatedSystem(provider), workload))
