@@ -37,16 +37,6 @@ public record Shard(int number, List<String> words) {
         return Optional.ofNullable(Integer.getInteger("faultline.shard")).map(number -> all().get(number - 1));
     }
 
-    /** The cases of a class that this build runs: all, unless its shard has the word {@code NameIT:I/N}. */
-    public static <T> Stream<T> partOf(Class<?> suite, List<T> cases) {
-        return current().stream()
-                .flatMap(shard -> shard.words.stream())
-                .filter(word -> word.startsWith(suite.getSimpleName() + ":"))
-                .findFirst()
-                .map(word -> part(word, cases))
-                .orElseGet(cases::stream);
-    }
-
     static boolean selectsRows(String word) {
         return word.startsWith("rows:") || word.startsWith("bugs:");
     }
@@ -65,11 +55,11 @@ public record Shard(int number, List<String> words) {
         return part(word, rows);
     }
 
-    /** Every Nth case if the word ends with {@code :I/N}, and otherwise all. */
-    static <T> Stream<T> part(String word, List<T> cases) {
+    /** Every Nth row if the word ends with {@code :I/N}, and otherwise all. */
+    private static Stream<Row> part(String word, List<Row> rows) {
         String[] part = word.substring(word.lastIndexOf(':') + 1).split("/", -1);
-        return IntStream.range(0, cases.size())
+        return IntStream.range(0, rows.size())
                 .filter(i -> part.length == 1 || i % Integer.parseInt(part[1]) + 1 == Integer.parseInt(part[0]))
-                .mapToObj(cases::get);
+                .mapToObj(rows::get);
     }
 }

@@ -2,14 +2,15 @@ package dev.faultline.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.internal.options.Catalogue;
+import dev.faultline.table.Row;
+import dev.faultline.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -54,15 +55,7 @@ class TestSetsTest {
 
     @Test
     void each_class_with_slow_tests_is_in_one_shard() throws IOException {
-        Map<String, List<String>> byClass = words().filter(word -> !Shard.selectsRows(word))
-                .collect(Collectors.groupingBy(word -> word.replaceFirst(":.*", "")));
-        List<Integer> cases = IntStream.range(0, 100).boxed().toList();
-
-        assertThat(byClass)
-                .allSatisfy((name, words) -> assertThat(words.stream().flatMap(word -> Shard.part(word, cases)))
-                        .as("the cases of %s", name)
-                        .containsExactlyInAnyOrderElementsOf(cases));
-        assertThat(byClass.keySet())
+        assertThat(words().filter(word -> !Shard.selectsRows(word)))
                 .containsExactlyInAnyOrderElementsOf(sources().stream()
                         .filter(Source::isSlow)
                         .map(Source::name)
@@ -78,6 +71,49 @@ class TestSetsTest {
                         IntStream.rangeClosed(1, shards.size()).boxed().toList());
         assertThat(words().filter(Shard::selectsRows))
                 .allSatisfy(word -> assertThat(Shard.rows(word)).as(word).isNotEmpty());
+    }
+
+    @Test
+    void the_release_set_has_an_untuned_valid_row_of_each_system() {
+        List<String> tuning = List.of(
+                "--rate",
+                "--concurrency",
+                "--op-timeout",
+                "--fault-hold",
+                "--fault-interval",
+                "--recovery-time",
+                "--max-errors");
+        assertThat(releaseRows("valid")
+                        .map(row -> row.inBuild().orElse(row))
+                        .filter(row -> !row.values("--faults").isEmpty())
+                        .filter(row -> tuning.stream()
+                                .allMatch(option -> row.values(option).isEmpty()))
+                        .map(Row::system))
+                .hasSameElementsAs(Catalogue.INSTALLED.systems().keySet());
+    }
+
+    @Test
+    void the_release_set_has_an_invalid_row_of_each_product_module() throws IOException {
+        List<String> rows = releaseRows("invalid").map(row -> row.line().text()).toList();
+        try (Stream<Path> modules = Files.list(Manual.TOP.resolve("workloads/systems"))) {
+            assertThat(modules.map(module -> module.resolve("src/main/resources/META-INF/faultline/matrix.txt"))
+                            .filter(Files::exists))
+                    .isNotEmpty()
+                    .allMatch(matrix -> Manual.text(matrix).lines().anyMatch(rows::contains));
+        }
+    }
+
+    @Test
+    void each_invalid_row_names_its_symptom() {
+        assertThat(Table.rows())
+                .filteredOn(row -> row.verdict().equals("invalid"))
+                .allMatch(row -> row.expectation().symptom().isPresent());
+    }
+
+    private static Stream<Row> releaseRows(String verdict) {
+        return Shard.slowRows().stream()
+                .filter(row ->
+                        row.note(Row.Note.RELEASE).isPresent() && row.verdict().equals(verdict));
     }
 
     @Test

@@ -20,7 +20,7 @@ final class Checkout {
     /** What the launcher may use, and systems have in common. */
     private static final List<String> COMMON = List.of(
             "bash", "sh", "cat", "cksum", "dirname", "grep", "mkdir", "nice", "rm", "sleep", "tail", "touch", "ls",
-            "mv", "awk");
+            "mv", "awk", "date", "tr");
 
     /** What a tool of macOS refuses that GNU's takes; the rest is done by GNU's own, held to POSIX. */
     private static final Map<String, String> BSD = Map.of(
@@ -131,7 +131,7 @@ final class Checkout {
                         .orElseThrow(() -> new IllegalStateException("no " + tool + " on the PATH"));
     }
 
-    private void link(String tool) throws IOException {
+    void link(String tool) throws IOException {
         Files.createSymbolicLink(bin.resolve(tool), real(tool));
     }
 

@@ -152,6 +152,9 @@ class LauncherTest {
                 "test --systems all",
                 "verify --systems ./compose.yaml",
                 "test --shard 1",
+                "test --release",
+                "verify --release --shard 1",
+                "verify --release --since nowhere",
                 "verify --shard",
                 "verify --shard 3",
                 "verify --shard=01x",
@@ -244,6 +247,42 @@ class LauncherTest {
                                 .contains(
                                         " -Dgroups=slow -DexcludedGroups= -Dit.test=TableIT,ShopIT,TableIT ",
                                         " -Dfaultline.shard=1 "));
+    }
+
+    @Test
+    void the_release_set_builds_its_images_first_and_accepts_only_passes_of_the_same_code() throws Exception {
+        Checkout checkout = Checkout.onLinux(folder);
+        checkout.link("git");
+        Files.writeString(checkout.top().resolve(".gitignore"), "/*\n!/pom.xml\n");
+        commit(checkout);
+        String second = commit(checkout);
+        String third = commit(checkout);
+
+        assertThat(acceptedCommits(checkout, "verify --release")).containsExactly(third);
+        assertThat(checkout.steps().subList(1, 4))
+                .satisfiesExactly(
+                        step -> assertThat(step).isEqualTo("provision --all"),
+                        step -> assertThat(step).contains("-Dit.test=ReleaseImagesIT"),
+                        step -> assertThat(step).contains("-Dgroups=release"));
+        assertThat(acceptedCommits(checkout, "verify --release --since HEAD~1")).containsOnly(second, third);
+        assertThat(acceptedCommits(checkout, "verify --shard 1")).containsExactly("");
+        Files.writeString(checkout.top().resolve("pom.xml"), "<module>workloads</module>\n");
+        assertThat(acceptedCommits(checkout, "verify --release"))
+                .singleElement()
+                .asString()
+                .matches(third + "\\+\\d+");
+    }
+
+    private String commit(Checkout checkout) throws Exception {
+        String script =
+                "{ git init && git add . && git -c user.name=a -c user.email=a commit --allow-empty -m a; } >/dev/null 2>&1; git rev-parse --short=10 HEAD";
+        return said(checkout.start(List.of("sh", "-c", script))).substring(2).strip();
+    }
+
+    private List<String> acceptedCommits(Checkout checkout, String arguments) throws Exception {
+        said(checkout.start(own(checkout), arguments.split(" ")));
+        String last = checkout.steps().get(checkout.steps().size() - 1);
+        return List.of(last.replaceFirst(".*log.accept=(\\S*).*", "$1").split(","));
     }
 
     @Test

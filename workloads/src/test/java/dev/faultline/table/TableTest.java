@@ -3,7 +3,6 @@ package dev.faultline.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.cli.internal.options.Catalogue;
 import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.internal.MatrixFile;
 import java.io.IOException;
@@ -34,14 +33,6 @@ class TableTest {
     }
 
     @Test
-    void the_build_can_run_a_row_of_every_system() {
-        assertThat(Table.rows().stream()
-                        .filter(row -> row.inBuild().isPresent())
-                        .map(Row::system))
-                .hasSameElementsAs(Catalogue.INSTALLED.systems().keySet());
-    }
-
-    @Test
     void notes_are_comments_in_a_matrix_of_ones_own() {
         assertThat(Matrix.lines(ROW + "\n  #: whatever it says\n")).containsExactly(new Matrix.Line(1, ROW));
     }
@@ -58,6 +49,10 @@ class TableTest {
             valid;#: shows a;#: shows b              | given twice
             valid --system b                         | --system must be given once
             invalid                                  | shows is missing
+            valid;#: tries 2                         | need --expect invalid
+            valid;#: stall                           | needs a regular expression
+            invalid;#: shows a;#: stall b            | stall needs --expect valid
+            valid --seed 1;#: quick;#: release       | release is not allowed
             """)
     void a_row_that_would_not_do_what_it_seems_to_is_refused_with_its_line(String end, String complaint) {
         assertThatThrownBy(() ->

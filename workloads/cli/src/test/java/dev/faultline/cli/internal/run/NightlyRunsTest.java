@@ -89,7 +89,7 @@ class NightlyRunsTest {
 
         assertThat(withStall(stalls, "a line that no node logs").asExpected()).isFalse();
         assertThat(withStall(BUGGY, ".").asExpected()).isFalse();
-        Ran undecided = withStall(stalls + " --objective goodput-recovery<5s", "term");
+        Ran undecided = withStall(stalls + " --recovery-time 1ms", "term");
         assertThat(undecided.verdict()).isEqualTo("unknown");
         assertThat(undecided.asExpected()).isFalse();
     }
