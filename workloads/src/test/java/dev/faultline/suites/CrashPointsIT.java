@@ -60,6 +60,7 @@ class CrashPointsIT {
         return run;
     }
 
+    /** A trap is armed only until the time limit, so the kill and the restart must fit into it on a busy machine too. */
     private static String restarts(int seconds) {
         return "run " + SHORT
                 + " --faults=kill --fault-hold=200ms --fault-interval=1s --fault-limit=kill=1 --time-limit=" + seconds;
@@ -68,7 +69,7 @@ class CrashPointsIT {
     @Test
     @Tag("release")
     void a_node_that_cannot_start_after_a_kill_at_a_point_is_a_violation_that_its_schedule_repeats() throws Exception {
-        Harness run = run(1, restarts(8), system(IN_PLACE), "--trap=kill first-write state*");
+        Harness run = run(1, restarts(20), system(IN_PLACE), "--trap=kill first-write state*");
         assertThat(run.verdict().sentence())
                 .contains("cannot start after", "was killed before the first write to state", "the state is empty");
 
@@ -76,7 +77,7 @@ class CrashPointsIT {
 
         Harness again = run(
                 1,
-                "run " + SHORT + " --time-limit=8",
+                "run " + SHORT + " --time-limit=20",
                 system(IN_PLACE),
                 "--schedule=" + run.folder().schedule().toRealPath());
         assertThat(again.verdict().sentence()).contains("cannot start after");
@@ -85,13 +86,13 @@ class CrashPointsIT {
     @Test
     @Tag("release")
     void a_node_that_replaces_its_file_survives_the_same_trap() throws Exception {
-        Harness run = run(0, restarts(8), system(BY_RENAME), "--trap=kill first-write state*");
+        Harness run = run(0, restarts(20), system(BY_RENAME), "--trap=kill first-write state*");
         assertThat(run.output()).contains("was killed before the first write to state.new  proved");
     }
 
     @Test
     void a_node_may_refuse_to_start_after_an_error() throws Exception {
-        Harness run = run(2, restarts(10), system(IN_PLACE + " || exit 1"), "--trap=eio first-write state");
+        Harness run = run(2, restarts(20), system(IN_PLACE + " || exit 1"), "--trap=eio first-write state");
         assertThat(run.verdict().findings()).noneMatch(found -> found.checker().equals("restart"));
     }
 

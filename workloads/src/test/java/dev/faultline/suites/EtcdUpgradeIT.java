@@ -36,7 +36,8 @@ class EtcdUpgradeIT {
                 "--option=upgrade-to=" + EtcdReleases.image(FIVE, scratch) + "," + EtcdReleases.image(SIX, scratch),
                 "--fault-interval=1s",
                 "--fault-hold=3s",
-                "--time-limit=50",
+                "--fault-limit=upgrade=2",
+                "--time-limit=80",
                 "--seed=1");
         List<Window> windows = run.faults().faults();
         assertThat(windows)

@@ -217,6 +217,7 @@ class HostScriptIT {
         assertThat(host(BEGIN)).isEmpty();
         host(START);
         assertThat(host(NAMES)).isEqualTo("(database)\n(writer)");
+        await().untilAsserted(() -> assertThat(on("cat /srv/db/log")).endsWith("written\nstarted"));
 
         assertThat(host("kill")).isEmpty();
         await().untilAsserted(() -> assertThat(host(NAMES)).isEmpty());

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** Cassandra, with a replica of everything on each node: any majority of the nodes has a quorum for every row. */
 public final class Cassandra
@@ -134,6 +135,12 @@ public final class Cassandra
     @Override
     public Duration startsWithin() {
         return Duration.ofMinutes(10);
+    }
+
+    /** Three servers on one small machine complete few lightweight transactions, above all while their JVMs are cold. */
+    @Override
+    public OptionalDouble usualRate() {
+        return OptionalDouble.of(20);
     }
 
     @Override

@@ -174,6 +174,10 @@ public final class Etcd
                 state));
         command.addAll(memberFlags(node, members));
         command.addAll(electionFlags(options));
+        if (options.get(IMAGE).isEmpty()) {
+            // At the default cost, logins that time out and are repeated keep a small machine saturated.
+            command.add("--bcrypt-cost=4");
+        }
         command.addAll(tls.serverFlags(node));
         node.shell().daemon(LOG, command);
     }
