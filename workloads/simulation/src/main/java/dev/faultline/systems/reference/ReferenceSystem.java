@@ -167,7 +167,13 @@ public abstract class ReferenceSystem extends ReferenceClients {
      */
     public void addMember(Node newcomer, Node asked, Options options) {
         if (process(newcomer).isEmpty()) {
-            launch(newcomer, new TreeMap<>(Map.of(number(asked), address(asked))), options, true);
+            SortedMap<Integer, String> peers = new TreeMap<>(Map.of(number(asked), address(asked)));
+            if (ReferenceHost.of(newcomer) instanceof ProcessHost) {
+                // A process can answer the leader only if it knows its address. The simulator delivers by node number.
+                peers.putAll(addresses.getOrDefault(asked, Collections.emptySortedMap()));
+                peers.remove(number(newcomer));
+            }
+            launch(newcomer, peers, options, true);
         }
         change(asked, new MemberRequest.Add(number(newcomer), address(newcomer)));
     }
