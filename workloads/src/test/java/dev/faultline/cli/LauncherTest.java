@@ -153,6 +153,7 @@ class LauncherTest {
                 "verify --systems ./compose.yaml",
                 "test --shard 1",
                 "test --release",
+                "verify --release -Dfaultline.rows=etcd",
                 "verify --release --shard 1",
                 "verify --release --since nowhere",
                 "verify --shard",

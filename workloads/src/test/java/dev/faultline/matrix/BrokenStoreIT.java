@@ -61,7 +61,7 @@ class BrokenStoreIT {
                 .map(cell -> {
                     Future<Cell.Result> result =
                             runs.schedule(() -> cell.run(RESULTS), delay.getAndAdd(millisApart), TimeUnit.MILLISECONDS);
-                    return dynamicTest(cell.toString(), () -> check(cell, result.get()));
+                    return dynamicTest(cell.toString(), () -> check(cell, result.get(30, TimeUnit.MINUTES)));
                 })
                 .toList();
     }
