@@ -34,6 +34,10 @@ public final class SteadyTally implements ServiceTally {
     private long lastHeal = Long.MAX_VALUE;
     private long closingBegan = -1;
     private long now = -1;
+
+    /** When a kind last failed while no node served it. Successes can be counted only after such an outage. */
+    private long lastDown = -1;
+
     private long servedBefore;
     private long latencyNanosBefore;
 
@@ -68,6 +72,9 @@ public final class SteadyTally implements ServiceTally {
                             served,
                             operation.invokedAt() - lastHeal > recoveryNanos,
                             now - closingBegan > recoveryNanos / 2);
+            if (!served && recovery(kind).evidence() == 0) {
+                lastDown = now;
+            }
         }
     }
 
@@ -105,7 +112,7 @@ public final class SteadyTally implements ServiceTally {
         long idleSince = now - closingBegan < IDLE_NANOS ? 0 : now - IDLE_NANOS;
         boolean counting = closingBegan < 0
                 ? patient
-                : now - closingBegan < TO_COUNT_NANOS
+                : now - Math.max(closingBegan, lastDown) < TO_COUNT_NANOS
                         || sinceHeal.values().stream().anyMatch(kind -> kind.relapses() > 0);
         boolean few = counting
                 && everServed.stream()

@@ -31,7 +31,7 @@ class ChanceTest {
     private static final long SECOND = 1_000_000_000;
     private static final int REQUESTS_MAX = 2000;
 
-    private static final class Idle implements Workload<Registers> {
+    static final class Idle implements Workload<Registers> {
         @Override
         public Generator operations(Shape shape, Options options) {
             return Generators.then();
