@@ -1,7 +1,9 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
@@ -66,6 +68,12 @@ public final class Recorded {
 
     public Recorded open(long process, long from, String function, @Nullable Object value) {
         return add(Event.invoke(process, function, value), process, from);
+    }
+
+    /** A step of the fault thread, such as {@code recover}. */
+    public Recorded step(long at, String function, @Nullable Object value) {
+        events.add(Event.of(EventType.INFO, ProcessId.NEMESIS, function, value).at(nanos(at)));
+        return this;
     }
 
     private Recorded add(Event event, long process, long millis) {

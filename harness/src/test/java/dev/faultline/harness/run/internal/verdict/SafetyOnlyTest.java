@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import static dev.faultline.harness.run.Recorded.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
@@ -19,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @SuppressWarnings("deprecation") // The short constructors of earlier releases must keep working.
 class SafetyOnlyTest {
@@ -35,12 +38,16 @@ class SafetyOnlyTest {
     }
 
     private static Window kill(int number, long from, long to) {
+        return kill(number, "one", "n3", from, to);
+    }
+
+    private static Window kill(int number, String shape, String node, long from, long to) {
         return new Window(
                 "F" + number,
                 "kill",
-                "one",
-                "kill n3",
-                List.of("n3"),
+                shape,
+                "kill " + node,
+                List.of(node),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -94,6 +101,14 @@ class SafetyOnlyTest {
         Recorded before = new Recorded().write(0, 10, 20, "a", 1);
         assertThat(causes(before, kills(5, 300))).singleElement().asString().contains("0 of 3 gaps");
         assertThat(causes(before.write(0, 510, 520, "a", 2), kills(5, 300))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n3, 0", "n2, 1"})
+    void a_trap_ends_a_gap_unless_its_node_may_still_be_starting(String node, int causes) {
+        FaultsRecord faults = Recorded.faults(kill(1, 200, 300), kill(2, TrapEffect.KILL.shape(), node, 400, 500));
+
+        assertThat(causes(new Recorded().write(0, 10, 20, "a", 1), faults)).hasSize(causes);
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The demand for progress under overlapping faults, on runs of 60 s whose outages are known by construction. */
 class SegmentProgressTest {
@@ -127,6 +129,14 @@ class SegmentProgressTest {
                 .singleElement()
                 .asString()
                 .contains("from 20.0 to 26.0 s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10999, 0", "11000, 1"})
+    void the_segment_after_a_loss_of_quorum_needs_a_success_only_if_it_lasts_two_failovers(long end, int causes) {
+        KnownFaults faults = new KnownFaults().add("kill", "n2", 1000, end).add("kill", "n3", 2000, 5000);
+
+        assertThat(causes(faults, downBetween(2000, 12_000))).hasSize(causes);
     }
 
     @Test

@@ -163,6 +163,19 @@ class UnexplainedErrorsTest {
                 .isEmpty();
     }
 
+    @Test
+    void an_outage_in_a_gap_begins_at_the_heal_unless_a_write_succeeded_since() {
+        FaultsRecord faults = Recorded.faults(Recorded.proved(), pause(6_500, 7_000));
+        Recorded rare = new Recorded()
+                .write(0, 100, 110, "a", 1)
+                .failed(0, 6000, 6001, "write", 2)
+                .failed(0, 11_000, 11_001, "write", 2);
+
+        assertThat(finalOutage(rare.history(), faults, Set.of())).isPresent();
+        assertThat(finalOutage(rare.write(0, 5000, 5010, "a", 3).history(), faults, Set.of()))
+                .isEmpty();
+    }
+
     private static Window pause(long fromMillis, long toMillis) {
         List<String> none = List.of();
         long from = Recorded.nanos(fromMillis);

@@ -1,0 +1,38 @@
+package dev.faultline.harness.run.internal.load;
+
+import static dev.faultline.harness.run.Recorded.nanos;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.store.OpenLoopFigures.Overload;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OverloadVerdictTest {
+
+    /** Each fault lasts 9 s, and goodput stays low in the gap after it. */
+    @ParameterizedTest
+    @CsvSource({"1, 9999, false", "1, 10000, true", "2, 500, true", "3, 499, false"})
+    void goodput_that_is_seen_to_stay_low_for_ten_seconds_is_unknown(int faults, long gapMillis, boolean unknown) {
+        List<Overload> overloads = LongStream.range(0, faults)
+                .map(fault -> fault * nanos(9000 + gapMillis))
+                .mapToObj(at -> new Overload(
+                        "a kill",
+                        false,
+                        at,
+                        at + nanos(9000),
+                        at + nanos(9000 + gapMillis),
+                        Overload.UNDECIDED,
+                        null,
+                        "low"))
+                .toList();
+
+        assertThat(OverloadVerdict.find(overloads).map(Finding::verdict).orElse(Verdict.valid()))
+                .isInstanceOf(unknown ? Unknown.class : Valid.class);
+    }
+}
