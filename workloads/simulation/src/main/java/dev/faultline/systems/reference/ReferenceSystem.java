@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasLeader;
 import dev.faultline.node.NodeProgram;
 import dev.faultline.node.protocol.MemberRequest;
 import dev.faultline.systems.simulated.internal.ProgramHost;
@@ -162,13 +163,12 @@ public abstract class ReferenceSystem extends ReferenceClients {
     }
 
     /**
-     * Adds a member, for subclasses that declare {@code ChangesMembership}. The new node initially knows only
-     * {@code asked}, and learns of the others once they know it. If an earlier attempt started it, it keeps running.
+     * Adds a member, for subclasses that declare {@code ChangesMembership}. If an earlier attempt started it, it keeps running.
      */
     public void addMember(Node newcomer, Node asked, Options options) {
         if (process(newcomer).isEmpty()) {
             SortedMap<Integer, String> peers = new TreeMap<>(Map.of(number(asked), address(asked)));
-            if (ReferenceHost.of(newcomer) instanceof ProcessHost) {
+            if (this instanceof HasLeader && ReferenceHost.of(newcomer) instanceof ProcessHost) {
                 // A process can answer the leader only if it knows its address. The simulator delivers by node number.
                 peers.putAll(addresses.getOrDefault(asked, Collections.emptySortedMap()));
                 peers.remove(number(newcomer));
