@@ -262,7 +262,10 @@ class SingleFlawTest {
         Function<EditedRun, EditedRun> probe = run -> run.probe().objective("outage<5s");
         String unreached = "unknown group-not-reached";
         return Stream.of(
-                row("a tolerated outage", VALID, outage::apply),
+                row(
+                        "a tolerated outage",
+                        VALID,
+                        run -> run.objective("success-rate>=85%").down(3000, 5000)),
                 row(
                         "an outage that a wait dilutes",
                         MISSED,
