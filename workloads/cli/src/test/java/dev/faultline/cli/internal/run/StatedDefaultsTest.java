@@ -7,6 +7,8 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.time.Seed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class StatedDefaultsTest {
@@ -47,16 +49,17 @@ class StatedDefaultsTest {
                 .doesNotContain("--rate");
     }
 
-    @Test
-    void compared_systems_get_the_same_load_and_fixed_fault_times() {
-        List<TestOptions> tests =
-                List.of(typed("--system etcd --faults kill"), typed("--system cassandra --faults kill"));
+    @ParameterizedTest
+    @CsvSource({"mongodb, 200, 3s", "cassandra, 20, 5s"})
+    void compared_systems_get_the_same_load_and_fixed_fault_times(String other, int rate, String timeout) {
+        List<TestOptions> tests = List.of(
+                typed("--system etcd --faults kill"), typed("--faults kill --workload register --system " + other));
 
         CompareCommand.holdAlike(tests, SEED);
         CompareCommand.loadAlike(tests, SEED);
 
         assertThat(tests).map(test -> test.resolve(SEED)).allSatisfy(test -> {
-            assertThat(test.command()).contains("--rate 200", "--op-timeout 5s");
+            assertThat(test.command()).contains("--rate " + rate + " ", "--op-timeout " + timeout);
             assertThat(WaitForFailover.isOn(test.options())).isFalse();
         });
     }
