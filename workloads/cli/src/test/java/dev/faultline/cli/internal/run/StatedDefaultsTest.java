@@ -50,7 +50,7 @@ class StatedDefaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mongodb, 200, 3s", "cassandra, 20, 5s"})
+    @CsvSource({"galera, 200, 3s", "cassandra, 20, 5s"})
     void compared_systems_get_the_same_load_and_fixed_fault_times(String other, int rate, String timeout) {
         List<TestOptions> tests = List.of(
                 typed("--system etcd --faults kill"), typed("--faults kill --workload register --system " + other));
