@@ -45,7 +45,10 @@ class ClientKindsTest {
                 Registers.Offered.class, Sets.Offered.class, Transactions.Offered.class, Permissions.Offered.class);
         return Stream.of(
                 Arguments.of("redis://{host}:{port}", redis, List.of("reads", "durability", "isolation")),
-                Arguments.of("redis://:secret@{host}:{port}/3", redis, List.of("reads", "durability", "isolation")),
+                Arguments.of(
+                        "redis://:made-up-password@{host}:{port}/3",
+                        redis,
+                        List.of("reads", "durability", "isolation")),
                 Arguments.of(
                         "etcd://{host}:{port}",
                         Stream.concat(

@@ -7,8 +7,6 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.time.Seed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class StatedDefaultsTest {
@@ -49,19 +47,27 @@ class StatedDefaultsTest {
                 .doesNotContain("--rate");
     }
 
-    @ParameterizedTest
-    @CsvSource({"galera, 200, 3s", "cassandra, 20, 5s"})
-    void compared_systems_get_the_same_load_and_fixed_fault_times(String other, int rate, String timeout) {
-        List<TestOptions> tests = List.of(
-                typed("--system etcd --faults kill"), typed("--faults kill --workload register --system " + other));
+    @Test
+    void compared_systems_get_the_same_load_and_fixed_fault_times() {
+        List<TestOptions> tests =
+                List.of(typed("--system etcd --faults kill"), typed("--system cassandra --faults kill"));
 
         CompareCommand.holdAlike(tests, SEED);
         CompareCommand.loadAlike(tests, SEED);
 
         assertThat(tests).map(test -> test.resolve(SEED)).allSatisfy(test -> {
-            assertThat(test.command()).contains("--rate " + rate + " ", "--op-timeout " + timeout);
+            assertThat(test.command()).contains("--rate 20 ", "--op-timeout 5s");
             assertThat(WaitForFailover.isOn(test.options())).isFalse();
         });
+    }
+
+    @Test
+    void compared_systems_without_a_rate_of_their_own_get_a_fixed_one() {
+        List<TestOptions> tests = List.of(typed("--system etcd"), typed("--system zookeeper"));
+
+        CompareCommand.loadAlike(tests, SEED);
+
+        assertThat(tests).allMatch(test -> test.resolve(SEED).command().contains("--rate 200"));
     }
 
     @Test
