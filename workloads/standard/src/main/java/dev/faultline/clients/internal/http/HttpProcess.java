@@ -5,9 +5,9 @@ import dev.faultline.clients.internal.http.Outcomes.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
-import dev.faultline.harness.client.internal.ReplyLog;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.store.internal.ReplyLog;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -39,10 +39,19 @@ record HttpProcess(
 
     @Override
     public Completion invoke(Invocation invocation) throws InterruptedException {
+        String id = invocation.id();
+        String traceparent = sender.startTrace(id);
         Completion completion = complete(invocation);
         List<Reply> replies = sender.takeReplies();
-        if (!replies.isEmpty() && !invocation.function().equals(Signature.PROBE)) {
-            log.add(invocation, replies.stream().map(Reply::exchange).collect(Collectors.joining(", then ")));
+        Endpoint endpoint = endpoints.get(invocation.function());
+        if (endpoint != null && !invocation.function().equals(Signature.PROBE)) {
+            RequestTemplate request = endpoint.template();
+            log.add(
+                    invocation,
+                    new ReplyLog.Entry(
+                            request.uses(Signature.ID) && !request.uses("account") ? id : "",
+                            request.headers().containsKey(Sender.TRACEPARENT) ? "" : traceparent,
+                            replies.stream().map(Reply::exchange).collect(Collectors.joining(", then "))));
         }
         return completion;
     }

@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,16 @@ record Request(
 
     Request to(String otherTarget) {
         return new Request(method, otherTarget, headers, body);
+    }
+
+    boolean hasHeader(String name) {
+        return headers.keySet().stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    Request withHeader(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(headers);
+        more.put(name, value);
+        return new Request(method, target, more, body);
     }
 
     /** The request for messages, without its headers and secrets. */

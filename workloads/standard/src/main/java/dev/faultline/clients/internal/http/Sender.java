@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends one process's requests, repeats them where that is sound, and decides what all attempts together mean. */
 final class Sender {
+    static final String TRACEPARENT = "traceparent";
+
     /** Another process's new credentials may have expired as well by the time that this one uses them. */
     private static final int LOGINS_MAX = 3;
 
@@ -32,6 +34,7 @@ final class Sender {
     private final Optional<Session> session;
     private final boolean resends;
     private final List<Reply> replies = new ArrayList<>();
+    private String traceparent = "";
 
     /**
      * The outcome of a request.
@@ -79,6 +82,18 @@ final class Sender {
 
     Optional<Session> session() {
         return session;
+    }
+
+    /**
+     * Makes the following requests one trace of W3C Trace Context, and returns their header. The trace is marked as
+     * sampled, because a server that follows its caller's decision would otherwise record nothing.
+     *
+     * @param id the operation's UUID, whose digits become the trace ID
+     */
+    String startTrace(String id) {
+        String trace = id.replace("-", "");
+        traceparent = "00-" + trace + "-" + trace.substring(16) + "-01";
+        return traceparent;
     }
 
     /** The first reply and the last ones since this method was last called. The replies to logins are never among them. */
@@ -136,7 +151,8 @@ final class Sender {
 
     Sent exchange(Request request, Outcomes outcomes, long deadline) {
         try {
-            Reply reply = connection.send(request, deadline);
+            boolean traced = !traceparent.isEmpty() && !request.hasHeader(TRACEPARENT);
+            Reply reply = connection.send(traced ? request.withHeader(TRACEPARENT, traceparent) : request, deadline);
             return new Sent(outcomes.of(reply), reply, "", 1);
         } catch (DefiniteFailure e) {
             return Sent.failed(String.valueOf(e.getMessage()));

@@ -27,6 +27,7 @@ abstract class ScriptedClients {
     final ScriptedServer server = new ScriptedServer();
     Login login = Login.NONE;
     String resend = "no";
+    Path log = Path.of("");
     private final Node node = Loopback.node("n1", server.port());
     private @Nullable ClientProcess client;
     private long nanos;
@@ -39,7 +40,7 @@ abstract class ScriptedClients {
         server.close();
     }
 
-    private void closeClient() throws Exception {
+    void closeClient() throws Exception {
         if (client != null) {
             client.close();
         }
@@ -58,7 +59,7 @@ abstract class ScriptedClients {
     /** Starts a new run, and forgets the requests so far. */
     void open(String workload, Map<String, ?> declaration) throws Exception {
         closeClient();
-        client = parse(declaration).client(workload, node, options(), TIMEOUT, Path.of(""));
+        client = parse(declaration).client(workload, node, options(), TIMEOUT, log);
     }
 
     Optional<String> checkBeforeLoad(String workload, Map<String, ?> declaration, String... replies) throws Exception {

@@ -1,4 +1,4 @@
-package dev.faultline.harness.client.internal;
+package dev.faultline.harness.store.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,19 +16,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replies that one process of a declared client got, one line for each operation. A history has only the client's
- * interpretation of a reply, so a verdict quotes these lines. No verdict depends on them.
+ * The identifiers and replies of the requests of one process of a declared client, one line for each operation. A
+ * history has only the client's interpretation of a reply, so a verdict quotes these lines. No verdict depends on them.
  */
 public final class ReplyLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyLog.class);
     private static final String SUFFIX = "-replies.log";
-    private static final String SEPARATOR = ": ";
+    private static final Pattern HEAD =
+            Pattern.compile("(process \\S+ at -?\\d+)(?: id=(\\S+))?(?: traceparent=(\\S+))?: ");
     private static final int PENDING_MAX = 8 << 10;
 
     private final Path clientLog;
@@ -39,15 +43,27 @@ public final class ReplyLog {
         this.clientLog = clientLog;
     }
 
-    /** @param replies one line, without secrets */
-    public void add(Invocation invocation, String replies) {
-        pending.append(key(Long.toString(invocation.process()), invocation.nanos()) + SEPARATOR + replies + "\n");
+    /**
+     * What is known of one operation's requests. Each part may be empty.
+     *
+     * @param id the value of the placeholder {@code {id}}, if the request uses it
+     * @param traceparent the header that Faultline added
+     * @param replies one line, without secrets
+     */
+    public record Entry(String id, String traceparent, String replies) {}
+
+    public void add(Invocation invocation, Entry entry) {
+        pending.append(key(Long.toString(invocation.process()), invocation.nanos()))
+                .append(entry.id().isEmpty() ? "" : " id=" + entry.id())
+                .append(entry.traceparent().isEmpty() ? "" : " traceparent=" + entry.traceparent())
+                .append(": " + entry.replies() + "\n");
         if (pending.length() > PENDING_MAX) {
             flush();
         }
     }
 
-    private static String key(String process, long invokedAt) {
+    /** Identifies an operation in the log. */
+    public static String key(String process, long invokedAt) {
         return "process " + process + " at " + invokedAt;
     }
 
@@ -74,23 +90,37 @@ public final class ReplyLog {
 
     /** The logged replies to those of the operations that have any. */
     public static Map<Operation, String> read(RunFolder run, Collection<Operation> operations) {
-        Map<String, Operation> wanted = operations.stream()
-                .collect(Collectors.toMap(
-                        one -> key(one.process().toString(), one.invokedAt()), one -> one, (one, same) -> one));
         Map<Operation, String> replies = new HashMap<>();
-        for (Path file : files(run)) {
+        read(run, operations, one -> key(one.process().toString(), one.invokedAt()))
+                .forEach((operation, entry) -> replies.put(operation, entry.replies()));
+        replies.values().removeIf(String::isEmpty);
+        return replies;
+    }
+
+    /** The entries of those operations that have one, given the {@link #key} of each. */
+    public static <T> Map<T, Entry> read(RunFolder run, Collection<T> operations, Function<T, String> key) {
+        Map<String, T> wanted = operations.stream().collect(Collectors.toMap(key, one -> one, (one, same) -> one));
+        Map<T, Entry> entries = new HashMap<>();
+        for (Path file : wanted.isEmpty() ? List.<Path>of() : files(run)) {
             // A file that ends in the middle of a character is not valid UTF-8.
             try (Stream<String> lines = Files.lines(file, ISO_8859_1)) {
-                lines.map(line -> line.split(SEPARATOR, 2))
-                        .filter(parts -> parts.length == 2 && wanted.containsKey(parts[0]))
-                        .forEach(parts -> replies.put(
-                                Objects.requireNonNull(wanted.get(parts[0])),
-                                new String(parts[1].getBytes(ISO_8859_1), UTF_8)));
+                lines.forEach(line -> {
+                    Matcher head = HEAD.matcher(line);
+                    T operation = head.lookingAt() ? wanted.get(head.group(1)) : null;
+                    if (operation != null) {
+                        entries.put(
+                                operation,
+                                new Entry(
+                                        Objects.toString(head.group(2), ""),
+                                        Objects.toString(head.group(3), ""),
+                                        new String(line.substring(head.end()).getBytes(ISO_8859_1), UTF_8)));
+                    }
+                });
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("{} cannot be read", file, e);
             }
         }
-        return replies;
+        return entries;
     }
 
     private static List<Path> files(RunFolder run) {
