@@ -22,18 +22,26 @@ import java.util.stream.Stream;
 
 /** Searches the nodes' logs for fatal messages. */
 public final class LogCheck {
+    /** Also matches the reports of Go's race detector and of the sanitizers, after which a process may keep running. */
+    private static final LogPatterns WITH_SANITIZERS = LogPatterns.DEFAULT
+            .alarm("WARNING: DATA RACE\\s*$")
+            .alarm("(?:==ERROR|SUMMARY): \\w+Sanitizer: ")
+            // UndefinedBehaviorSanitizer prints no summary under GCC. A recovered panic of Go has no column number.
+            .alarm("\\.(?:c|cc|cpp|cxx|h|hh|hpp|tcc|inc):\\d+:\\d+: runtime error: ");
+
     private LogCheck() {}
 
     /**
      * Ignores the lines that the run's faults are expected to cause. A disk fault causes them only on its targets.
      *
      * @param ofSystem adds the system's own patterns
-     * @param oldRules whether a disk fault excuses lines on every node, as it did up to release 0.4
+     * @param oldRules whether a disk fault excuses lines on every node and sanitizers are ignored, as up to release 0.4
      */
     public static Finding judge(
             RunFolder folder, FaultsRecord faults, UnaryOperator<LogPatterns> ofSystem, boolean oldRules) {
         Predicate<Window> everywhere = fault -> oldRules || !fault.includes("disk");
-        LogPatterns common = ofSystem.apply(patterns(faults, everywhere));
+        LogPatterns base = oldRules ? LogPatterns.DEFAULT : WITH_SANITIZERS;
+        LogPatterns common = ofSystem.apply(patterns(base, faults, everywhere));
         Map<String, List<String>> logs = new TreeMap<>();
         try {
             for (Path file : files(folder.logs())) {
@@ -44,7 +52,7 @@ public final class LogCheck {
                         .negate()
                         .and(fault -> fault.targets().contains(name.getName(0).toString()));
                 if (faults.faults().stream().anyMatch(onlyHere)) {
-                    LogPatterns own = ofSystem.apply(patterns(faults, everywhere.or(onlyHere)));
+                    LogPatterns own = ofSystem.apply(patterns(base, faults, everywhere.or(onlyHere)));
                     // Blank lines keep the numbers of the others.
                     lines = lines.stream()
                             .map(line -> own.alarms(line) ? line : "")
@@ -58,8 +66,8 @@ public final class LogCheck {
         return common.find(logs);
     }
 
-    private static LogPatterns patterns(FaultsRecord faults, Predicate<Window> applies) {
-        LogPatterns patterns = LogPatterns.DEFAULT;
+    private static LogPatterns patterns(LogPatterns base, FaultsRecord faults, Predicate<Window> applies) {
+        LogPatterns patterns = base;
         for (Window window : faults.faults().stream().filter(applies).toList()) {
             for (String expected : window.traits().expectedLogLines()) {
                 patterns = patterns.ignore(expected);

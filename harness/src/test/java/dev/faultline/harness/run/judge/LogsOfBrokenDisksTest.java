@@ -73,6 +73,23 @@ class LogsOfBrokenDisksTest {
         assertThat(passes(faults("disk", "flip"), node, line, oldRules)).isEqualTo(passes);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "WARNING: DATA RACE, false",
+        "==8823==ERROR: AddressSanitizer: heap-use-after-free on address 0x602000000010, false",
+        "==8821==ERROR: LeakSanitizer: detected memory leaks, false",
+        "SUMMARY: ThreadSanitizer: data race a.c:3 in work, false",
+        "a.c:2:43: runtime error: signed integer overflow: 2147483647 + 1 cannot be represented, false",
+        "recover.go:41: runtime error: index out of range [3], true",
+        "built with AddressSanitizer: yes, true",
+        "==7==WARNING: ASan is ignoring requested __asan_handle_no_return, true"
+    })
+    void a_damaged_disk_does_not_excuse_a_sanitizers_report_but_the_old_rules_do(String line, boolean passes)
+            throws IOException {
+        assertThat(passes(faults("disk", "flip"), "n1", line, false)).isEqualTo(passes);
+        assertThat(passes(faults("disk", "flip"), "n1", line, true)).isTrue();
+    }
+
     private boolean passes(FaultsRecord faults, String node, String line, boolean oldRules) throws IOException {
         RunFolder folder = new RunFolder(path);
         Files.writeString(
