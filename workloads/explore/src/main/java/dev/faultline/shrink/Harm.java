@@ -4,10 +4,9 @@ import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.run.internal.load.OverloadVerdict;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.internal.Symptoms;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The signature of a violation. A smaller run must match it, so that shrinking does not drift to another bug.
@@ -17,15 +16,9 @@ import java.util.TreeSet;
  * @param words the kinds of anomaly, such as {@code lost}; empty if the checker does not distinguish any
  */
 public record Harm(String checker, Set<String> words) {
-    /** The details of a finding that count anomalies. Its other numbers are only statistics. */
-    private static final Set<String> HARMS =
-            Set.of("lost", "duplicated", "unexpected", "stale", "never done", "done more than once");
-
     public Harm {
         words = Set.copyOf(words);
     }
-
-    private static final String ANOMALIES = "anomalies";
 
     /** @throws IllegalArgumentException if the run has no violation that can be shrunk */
     public static Harm of(VerdictRecord verdict) {
@@ -49,15 +42,7 @@ public record Harm(String checker, Set<String> words) {
 
     /** What one checker has found. */
     public static Harm of(Found found) {
-        Set<String> words = new TreeSet<>();
-        found.details().forEach((name, value) -> {
-            if (name.equals(ANOMALIES) && value instanceof Map<?, ?> anomalies) {
-                anomalies.keySet().forEach(anomaly -> words.add(String.valueOf(anomaly)));
-            } else if (HARMS.contains(name) && value instanceof Number count && count.longValue() > 0) {
-                words.add(name);
-            }
-        });
-        return new Harm(found.checker(), words);
+        return new Harm(found.checker(), Symptoms.anomalies(found));
     }
 
     /** Whether the other run's first violation is from the same checker and has no other kinds of anomaly. */

@@ -13,6 +13,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.hunt.internal.Planner.Round;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.sweep.Outcome;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.workloads.register.Register;

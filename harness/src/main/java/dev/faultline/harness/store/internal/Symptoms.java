@@ -1,0 +1,77 @@
+package dev.faultline.harness.store.internal;
+
+import dev.faultline.checkers.sanity.LogPatterns;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names what is wrong with a run in words that stay the same from run to run, such as {@code set: lost}. */
+public final class Symptoms {
+    private static final int CHARS_MAX = 120;
+    private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
+    private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
+
+    /** The details of a finding that count anomalies. Its other numbers are only statistics. */
+    private static final Set<String> COUNTS =
+            Set.of("lost", "duplicated", "unexpected", "stale", "never done", "done more than once");
+
+    private Symptoms() {}
+
+    /** One for each kind of anomaly that any checker has found, so that a known one cannot hide another. */
+    public static List<String> of(VerdictRecord verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.verdict().equals("invalid"))
+                .flatMap(Symptoms::of)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> of(Found found) {
+        Stream<String> words = found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
+                ? messages.stream().map(message -> folded(String.valueOf(message)))
+                : anomalies(found).stream();
+        List<String> named = words.map(word -> found.checker() + ": " + word).toList();
+        // The checker's bare name, if passed to --known, would match all its other symptoms too.
+        return named.isEmpty() ? Stream.of(found.checker() + ": violation") : named.stream();
+    }
+
+    /** The symptoms of an INVALID run, or the codes of the causes of an UNKNOWN one. Only a VALID run has none. */
+    public static List<String> orCauses(VerdictRecord verdict) {
+        if (verdict.verdict().equals("valid")) {
+            return List.of();
+        }
+        // A busy machine is listed beside other causes, and never changes a verdict itself.
+        List<String> named = verdict.verdict().equals("invalid")
+                ? of(verdict)
+                : verdict.causes().stream()
+                        .map(VerdictRecord.Reason::code)
+                        .filter(code -> !code.equals("cpu-starved"))
+                        .distinct()
+                        .toList();
+        return named.isEmpty() ? List.of(folded(verdict.sentence())) : named;
+    }
+
+    /** The kinds of anomaly that one checker has found, in alphabetical order. */
+    public static Set<String> anomalies(Found found) {
+        Set<String> words = new TreeSet<>();
+        found.details().forEach((name, value) -> {
+            if (name.equals("anomalies") && value instanceof Map<?, ?> anomalies) {
+                anomalies.keySet().forEach(anomaly -> words.add(String.valueOf(anomaly)));
+            } else if (COUNTS.contains(name) && value instanceof Number count && count.longValue() > 0) {
+                words.add(name);
+            }
+        });
+        return words;
+    }
+
+    /** Turns a message into a symptom, by shortening it and replacing its numbers and IDs. */
+    public static String folded(String line) {
+        String text = NUMBERS.matcher(VARYING.matcher(line).replaceAll("#")).replaceAll("#");
+        return text.substring(0, Math.min(text.length(), CHARS_MAX)).strip();
+    }
+}
