@@ -763,6 +763,8 @@
             <!-- A failed test is never run again: that would hide a verdict. Only a cluster that the engine failed to make is retried. -->
             <environmentVariables>
               <FAULTLINE_CLUSTER_RETRIES>1</FAULTLINE_CLUSTER_RETRIES>
+              <!-- The suites, and the programs that they start, print every detail on unwrapped lines. -->
+              <FAULTLINE_VERBOSE>1</FAULTLINE_VERBOSE>
             </environmentVariables>
             <!-- A failed test keeps its temporary folders, and with them its runs. JUnit logs where they are. -->
             <systemPropertyVariables>

@@ -41,7 +41,7 @@ class TutorialIT {
                 // On a busy machine the default limit could end the search early.
                 arguments.addAll(List.of("--time-limit", "1h"));
             }
-            Terminal.Ended ended = Terminal.run(arguments.toArray(String[]::new));
+            Terminal.Ended ended = Terminal.quiet(arguments.toArray(String[]::new));
             assertThat(ended.code()).as("%s: %s", arguments, ended).isEqualTo(step.exitCode());
             if (shrinks) {
                 assertShrunkAsThePageSays();

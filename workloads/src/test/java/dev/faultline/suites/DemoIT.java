@@ -33,7 +33,7 @@ class DemoIT {
     /** The seed is fixed because the assertions depend on which faults are drawn. */
     @Test
     void the_demo_ends_valid_having_broken_much_and_hit_the_leader() throws Exception {
-        Harness run = Harness.run(results, "demo", "--provider", "docker", "--seed", "205843");
+        Harness run = Harness.start(results, Harness.QUIET, "demo", "--provider", "docker", "--seed", "205843");
         assertThat(run.exitCode()).isZero();
         everyNodeWasMeasured(run);
         assertThat(logs(run)).as("elections begin with a pre-vote").contains("became pre-candidate");
@@ -48,9 +48,12 @@ class DemoIT {
         for (Window window : run.faults().faults()) {
             assertThat(run.output())
                     .contains(window.summary() + "  proved")
-                    .contains(window.proof().summary());
+                    .doesNotContain(window.proof().summary());
         }
-        assertThat(run.output()).contains("report: ").contains("again:  ./faultline run");
+        assertThat(run.output())
+                .contains("report: ")
+                .contains("again:  ./faultline run")
+                .doesNotContain("cached: ", "probe datagrams");
     }
 
     private static String logs(Harness run) throws IOException {

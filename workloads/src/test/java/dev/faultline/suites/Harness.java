@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Background;
+import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 
 /** A harness in a process of its own, as a user starts it, so that it can be killed and interrupted. */
 final class Harness {
+    /** The environment for the output that users get by default. Without it, the output is verbose. */
+    static final Map<String, String> QUIET = Map.of(Verbosity.VARIABLE, "0");
+
     private final Process process;
     private final Path output;
     private final Path results;
@@ -57,6 +61,7 @@ final class Harness {
         ProcessBuilder builder = new ProcessBuilder(Background.hearing(command))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
+        builder.environment().put(Verbosity.VARIABLE, "1");
         builder.environment().putAll(environment);
         return new Harness(builder, output, results);
     }

@@ -45,8 +45,9 @@ class TutorialIT {
                     folder.resolve(file), Manual.text(Path.of(EXAMPLE, file)).replace("image: redis:7", build));
         }
 
-        Harness run = Harness.run(
+        Harness run = Harness.start(
                 results,
+                Harness.QUIET,
                 step.arguments().stream()
                         .map(argument -> argument.replace(EXAMPLE, folder.toString()))
                         .toArray(String[]::new));

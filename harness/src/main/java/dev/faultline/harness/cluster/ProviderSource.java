@@ -78,6 +78,11 @@ public interface ProviderSource {
         /** A step is done. */
         void step(String name, String detail, long millis);
 
+        /** A step had nothing to do, because its result existed. */
+        default void cached(String name, String detail, long millis) {
+            step(name, "cached: " + detail, millis);
+        }
+
         /** A step that takes long has begun. */
         void working(String name, String activity);
     }

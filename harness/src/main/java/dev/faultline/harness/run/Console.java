@@ -2,13 +2,27 @@ package dev.faultline.harness.run;
 
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.internal.Durations;
+import dev.faultline.harness.internal.Verbosity;
+import dev.faultline.harness.internal.Wrapping;
 import dev.faultline.harness.secret.Secrets;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Prints the progress of a run: one line per step with its duration, and on a terminal a progress bar. */
+/**
+ * Prints the progress of a run: one line per step with its duration, and on a terminal a progress bar. With {@code
+ * FAULTLINE_VERBOSE=1} or {@code -Dfaultline.verbose=true}, it also prints the {@link #details}, and wraps no line.
+ */
 public final class Console implements Progress, ProviderSource.Steps {
     private static final int WIDTH = 92;
+    private static final int SENTENCE_WIDTH = 100;
+    /** Matches a label that two spaces set off, or else the indentation, and then the text. */
+    private static final Pattern LABELED = Pattern.compile("(.{0,10}\\S {2,}| *)(.*)", Pattern.DOTALL);
+    /** Matches a label and the secrets that a command requires, and then the variables that it unsets. */
+    private static final Pattern UNSET = Pattern.compile("( *\\w+: +(?:\\w+=\\S+ )*+)env (?:-u \\w+ )++");
+
     private static final int BAR = 30;
     private static final double PLAIN_EVERY_SECONDS = 10;
 
@@ -34,6 +48,41 @@ public final class Console implements Progress, ProviderSource.Steps {
         out.println(text);
     }
 
+    /** Prints prose like {@link #line}, but wraps it. Further lines start below the text that follows a label. */
+    public synchronized void sentence(String text) {
+        for (String part : text.split("\n", -1)) {
+            Matcher labeled = LABELED.matcher(part);
+            if (Verbosity.isVerbose() || part.length() <= SENTENCE_WIDTH || !labeled.matches()) {
+                line(part);
+            } else {
+                String lead = labeled.group(1);
+                Wrapping.lines(lead, labeled.group(2), lead.length() + (lead.isBlank() ? 2 : 0), SENTENCE_WIDTH)
+                        .forEach(this::line);
+            }
+        }
+    }
+
+    /**
+     * Prints a label and a command on one line, so that it can be copied. Only verbose output has its {@code env -u NAME}, because the
+     * user's shell does not have those variables.
+     */
+    public void command(String command) {
+        Matcher unset = UNSET.matcher(command);
+        if (Verbosity.isVerbose() || !unset.lookingAt()) {
+            line(command);
+            return;
+        }
+        String rest = command.substring(unset.end());
+        boolean needsEnv = rest.matches("(?s)([-']|\\S*=).*");
+        line(unset.group(1) + (needsEnv ? "env " : "") + rest);
+    }
+
+    /** Returns this console if the output is verbose, and otherwise one that prints nothing. */
+    @Override
+    public Console details() {
+        return Verbosity.isVerbose() ? this : new Console(new PrintStream(OutputStream.nullOutputStream()), false);
+    }
+
     @Override
     public synchronized void step(String name, String detail, long millis) {
         settle();
@@ -43,8 +92,12 @@ public final class Console implements Progress, ProviderSource.Steps {
 
     @Override
     public synchronized void note(String text) {
-        settle();
-        out.println("             " + Secrets.mask(text));
+        sentence("             " + Secrets.mask(text));
+    }
+
+    @Override
+    public void cached(String name, String detail, long millis) {
+        details().step(name, "cached: " + detail, millis);
     }
 
     /** On a terminal the line is replaced when the step is done. */

@@ -21,6 +21,11 @@ public interface Progress {
     /** Adds a remark to the previous step. */
     void note(String text);
 
+    /** Returns the receiver of routine steps and remarks, which the console prints only with {@code --verbose}. */
+    default Progress details() {
+        return this;
+    }
+
     /** Reports the current state, about ten times a second. */
     void running(Standing standing);
 

@@ -1,10 +1,12 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.objective.internal.Latency;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.run.internal.monitoring.AlertLines;
+import dev.faultline.harness.run.judge.TerminalText;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.FaultFigures;
@@ -70,14 +72,14 @@ public final class Telling {
 
     /** Prints the same, but with this command for repeating the run. */
     public static void verdict(Console console, Test test, RunFolder folder, VerdictRecord verdict, String command) {
-        FaultsLeftOut.warning(folder, verdict).ifPresent(warning -> console.line("  left out   " + warning));
+        FaultsLeftOut.warning(folder, verdict).ifPresent(warning -> console.sentence("  left out   " + warning));
         verdict(console, folder, verdict);
         String expect = test.expect();
         if (expect != null) {
             boolean met = expect.equals(verdict.verdict());
             console.line(met ? "as expected" : "expected " + expect.toUpperCase(Locale.ROOT));
         }
-        console.line("again:  " + LoadRecord.read(folder).withChosenRate(command));
+        console.command("again:  " + LoadRecord.read(folder).withChosenRate(command));
     }
 
     /** Prints the main metrics, the verdict, its reason and the path of the report. */
@@ -99,12 +101,19 @@ public final class Telling {
             metrics.balancing().forEach(group -> balancing(console, group, folder));
             Optional.ofNullable(metrics.shards()).ifPresent(shards -> shards(console, shards));
         }
-        AlertFigures.read(folder).map(AlertLines::of).ifPresent(lines -> lines.forEach(console::line));
-        console.step(
-                "checked", String.format(Locale.ROOT, "%,d operations, %,d ok", operations, ok), verdict.checkMillis());
-        console.line(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
-        verdict.story().forEach(sentence -> console.line("  " + sentence));
-        verdict.advice().ifPresent(advice -> console.line("  " + advice));
+        AlertFigures.read(folder).map(AlertLines::of).ifPresent(lines -> lines.forEach(console::sentence));
+        console.details()
+                .step(
+                        "checked",
+                        String.format(Locale.ROOT, "%,d operations, %,d ok", operations, ok),
+                        verdict.checkMillis());
+        if (!Verbosity.isVerbose()) {
+            console.line("");
+        }
+        console.sentence(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
+        List<String> story = Verbosity.isVerbose() ? verdict.story() : TerminalText.shortStory(verdict.story());
+        story.forEach(sentence -> console.sentence("  " + sentence));
+        verdict.advice().ifPresent(advice -> console.sentence("  " + advice));
         console.line("report: " + folder.report());
     }
 
@@ -115,10 +124,12 @@ public final class Telling {
             return;
         }
         String available = Figures.percent(availability.run());
-        console.line(("  load       " + Figures.rate(rate) + "; availability " + available).replace('\u00a0', ' '));
+        // The achieved rate is a result where the user chose an open loop or a changing rate.
+        Console shown = rate.series() == null ? console.details() : console;
+        shown.sentence(("  load       " + Figures.rate(rate) + "; availability " + available).replace('\u00a0', ' '));
         rate.overloads().stream()
                 .filter(overload -> overload.outcome().equals(Overload.RECOVERED))
-                .forEach(overload -> console.line("  overload   " + overload.sentence()));
+                .forEach(overload -> console.sentence("  overload   " + overload.sentence()));
         if (rate.warning() != null) {
             console.note(rate.warning());
         }
@@ -127,7 +138,7 @@ public final class Telling {
         }
     }
 
-    /** Lists the faults in which requests failed, the worst first. */
+    /** Lists the faults in which requests were refused or had an unknown outcome, the worst first. */
     private static void failedRequests(Console console, MetricsRecord metrics) {
         ToLongFunction<FaultFigures> failed = fault -> Objects.requireNonNullElse(fault.failedRequests(), 0L);
         List<String> counts = metrics.recovery().stream()
@@ -136,7 +147,7 @@ public final class Telling {
                 .map(fault -> String.format(Locale.ROOT, "%,d in %s", failed.applyAsLong(fault), fault.fault()))
                 .toList();
         if (!counts.isEmpty()) {
-            console.line("  requests   failed: "
+            console.sentence("  requests   not served: "
                     + counts.stream().limit(FAULTS_LISTED).collect(Collectors.joining(", "))
                     + (counts.size() > FAULTS_LISTED ? "; metrics.json has the other faults" : ""));
         }
@@ -147,15 +158,16 @@ public final class Telling {
         String shares = group.replicas().stream()
                 .map(each -> String.format(Locale.ROOT, "%s %.1f %%", topology.nameOf(each.node()), 100 * each.share()))
                 .collect(Collectors.joining(", "));
-        console.line("  balancing  " + shares + " of the requests to " + group.group()
+        console.sentence("  balancing  " + shares + " of the requests to " + group.group()
                 + (group.scaledOut() ? ", not counting added replicas" : ""));
         group.outages()
-                .forEach(outage -> console.line("             " + outage.fault() + " on "
-                        + topology.nameOf(outage.node()) + ": traffic went on for "
-                        + (outage.untilHeal() ? "at least " : "") + seconds(outage.trafficFor())
-                        + (outage.shareBackAfter() == null
-                                ? ", and its share was not seen to come back"
-                                : ", and its share was back after " + seconds(outage.shareBackAfter()))));
+                .forEach(outage -> console.details()
+                        .line("             " + outage.fault() + " on "
+                                + topology.nameOf(outage.node()) + ": traffic went on for "
+                                + (outage.untilHeal() ? "at least " : "") + seconds(outage.trafficFor())
+                                + (outage.shareBackAfter() == null
+                                        ? ", and its share was not seen to come back"
+                                        : ", and its share was back after " + seconds(outage.shareBackAfter()))));
     }
 
     private static void shards(Console console, ShardFigures shards) {
@@ -165,7 +177,7 @@ public final class Telling {
                         / (double) shard.uptime().totalNanos()))
                 .map(shard -> "; least available: " + shard.name() + ", " + Figures.percent(shard.uptime()))
                 .orElse("");
-        console.line(("  shards     longest time in doubt "
+        console.sentence(("  shards     longest time in doubt "
                         + seconds(shards.inDoubt().longest()) + ", blocked on locks "
                         + seconds(shards.blocked().longest()) + least)
                 .replace('\u00a0', ' '));

@@ -64,7 +64,7 @@ record WarmUp(Connections connections, Clock clock, BooleanSupplier givenUp) {
         long began = clock.nanos();
         harness(shape);
         String driver = driver(shape, cluster, entry, ProcessorTime::compilingNanos);
-        progress.step("warmed up", "Faultline's own code" + driver, (clock.nanos() - began) / 1_000_000);
+        progress.details().step("warmed up", "Faultline's own code" + driver, (clock.nanos() - began) / 1_000_000);
     }
 
     /** Uses synthetic operations, because the workload's generator may depend on real replies. */

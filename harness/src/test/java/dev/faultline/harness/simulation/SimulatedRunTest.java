@@ -1,6 +1,5 @@
 package dev.faultline.harness.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,9 +7,9 @@ import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.ProcessId;
-import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.RecordedSteps;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.store.FaultsRecord;
@@ -20,9 +19,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.TellsRole.Standing;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,12 +153,11 @@ class SimulatedRunTest {
         SimulatedProvider provider = new SimulatedProvider(0);
         dev.faultline.harness.run.Test test = test(provider).build(new Seed(1), "again");
         RunFolder folder = new RunFolder(results);
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Console console = new Console(new PrintStream(said, true, UTF_8));
-        Runner runner = new Runner(test, provider, folder, console, Clock.system(), false);
+        RecordedSteps steps = new RecordedSteps();
+        Runner runner = new Runner(test, provider, folder, steps, Clock.system(), false);
         runner.stop();
         runner.run();
-        assertThat(said.toString(UTF_8)).contains("cleaned").doesNotContain("is ready on every node");
+        assertThat(steps.names).contains("cleaned").doesNotContain("system");
         assertThat(new Judge(test.system(), test.workload(), test.options(), Clock.system())
                         .judge(folder)
                         .verdict())

@@ -3,7 +3,7 @@ package dev.faultline.harness.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.RecordedSteps;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.store.RunFolder;
@@ -11,10 +11,7 @@ import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +23,7 @@ class UnreadableDiskTest {
     @TempDir
     Path path;
 
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final RecordedSteps steps = new RecordedSteps();
 
     private static final class WithDisk extends SimulatedSystem implements HasDisk {
         WithDisk(SimulatedProvider provider) {
@@ -45,9 +42,7 @@ class UnreadableDiskTest {
                 .nodes(3)
                 .rate(5)
                 .faults(List.of("disk:full"));
-        Console console = new Console(new PrintStream(output, true, StandardCharsets.UTF_8));
-        new Runner(test.build(new Seed(1), "again"), provider, new RunFolder(path), console, Clock.system(), false)
-                .run();
+        new Runner(test.build(new Seed(1), "again"), provider, new RunFolder(path), steps, Clock.system(), false).run();
     }
 
     @Test
@@ -63,6 +58,6 @@ class UnreadableDiskTest {
     void the_cluster_is_removed_even_if_that_cannot_be_recorded() throws IOException {
         Files.createDirectory(path.resolve("skipped-checks.json"));
         assertThatThrownBy(this::run).hasMessageContaining("skipped-checks.json");
-        assertThat(output.toString(StandardCharsets.UTF_8)).contains("cleaned");
+        assertThat(steps.names).contains("cleaned");
     }
 }

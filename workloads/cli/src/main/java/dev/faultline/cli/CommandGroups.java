@@ -28,6 +28,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** All commands, in the groups and order of {@code --help}. The first line of a description is the summary. */
@@ -55,12 +56,24 @@ final class CommandGroups {
                     "Test Faultline itself",
                     List.of(TestCommand.class, VerifyCommand.class, TrialCommand.class, BenchCommand.class)));
 
+    static final String VERBOSE = "--verbose";
+
+    /** The commands that print runs. */
+    private static final List<String> WITH_VERBOSE =
+            List.of("demo", "run", "hunt", "compare", "capacity", "faults", "nightly", "shrink", "analyze");
+
     private CommandGroups() {}
 
     static void addTo(CommandLine root) {
         for (Group group : ALL) {
             for (Class<?> type : group.commands()) {
                 CommandLine command = new CommandLine(type); // which applies its model transformer
+                if (WITH_VERBOSE.contains(command.getCommandName())) {
+                    command.getCommandSpec()
+                            .addOption(OptionSpec.builder(VERBOSE)
+                                    .description("Prints every step and proof, and wraps no line.")
+                                    .build());
+                }
                 root.addSubcommand(command);
                 HelpText.applyTo(command);
             }

@@ -5,10 +5,10 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_PARAMETER_LIST;
 
-import dev.faultline.cli.internal.console.Wrapping;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.internal.Wrapping;
 import dev.faultline.harness.objective.Figure;
 import java.util.ArrayList;
 import java.util.List;

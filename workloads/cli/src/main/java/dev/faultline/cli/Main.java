@@ -5,10 +5,12 @@ import dev.faultline.cli.internal.check.PlainCheck;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.option.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
@@ -61,6 +63,7 @@ public final class Main implements Runnable {
             }
             boolean onlyCheck = isCheck(arguments) && !words.contains("--help") && !words.contains("-h");
             return (onlyCheck ? new CommandLine(new Main()).addSubcommand(new CheckCommand()) : commands())
+                    .setExecutionStrategy(Main::dispatch)
                     .setParameterExceptionHandler(Main::refuse)
                     .setExecutionExceptionHandler((e, command, result) -> ErrorReport.print(e))
                     .setCaseInsensitiveEnumValuesAllowed(true)
@@ -70,6 +73,13 @@ public final class Main implements Runnable {
             // Left to the JVM, the exit code would be 1, which means INVALID.
             return ErrorReport.print(e);
         }
+    }
+
+    private static int dispatch(CommandLine.ParseResult parsed) {
+        IntSupplier command = () -> new CommandLine.RunLast().execute(parsed);
+        return parsed.hasSubcommand() && parsed.subcommand().hasMatchedOption(CommandGroups.VERBOSE)
+                ? Verbosity.with(parsed.subcommand().matchedOptionValue(CommandGroups.VERBOSE, true), command)
+                : command.getAsInt();
     }
 
     /** {@code help COMMAND} is {@code COMMAND --help}. */

@@ -31,7 +31,7 @@ final class OptionGroups {
         Kubernetes: --context --kubeconfig --namespace --values --settings --tools-image --allow
         Metrics and alerts: --scrape --scrape-interval --prometheus --plot --alert-rules
         Backup drill: --backup-at
-        Output: --results --junit --summary --json --capture --leave-running --dry-run
+        Output: --results --junit --summary --json --verbose --capture --leave-running --dry-run
         """;
 
     private static final String OF_CHECK = """

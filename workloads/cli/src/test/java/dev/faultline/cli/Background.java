@@ -34,13 +34,14 @@ public final class Background implements AutoCloseable {
         return words;
     }
 
-    /** The words that run Faultline's command line in a JVM of its own. */
+    /** The words that run Faultline's command line in a JVM of its own, with verbose output. */
     public static List<String> faultline(String... arguments) {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 // These processes live for seconds, too short for the optimizing compiler to pay off.
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-Dfaultline.verbose=true",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.faultline.cli.Main"));

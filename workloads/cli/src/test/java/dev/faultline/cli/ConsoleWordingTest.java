@@ -22,11 +22,12 @@ class ConsoleWordingTest {
     @CsvSource({
         "valid, 0, --faults partition --objective recovery<10s",
         "invalid, 1, --faults partition --targets leader --option reads=local",
+        "verbose, 1, --faults partition --targets leader --option reads=local --verbose",
         "unknown, 2, --faults slow --objective failover<5s"
     })
     void a_run_prints_the_pinned_text(String verdict, int exitCode, String options, @TempDir Path results)
             throws IOException {
-        Terminal.Ended ended = Terminal.run((RUN + options + " --results " + results).split(" "));
+        Terminal.Ended ended = Terminal.quiet((RUN + options + " --results " + results).split(" "));
         String printed = ended.out().stream()
                 .map(line -> withoutWhatVaries(line, results) + "\n")
                 .collect(Collectors.joining());

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.harness.internal.Verbosity;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,17 @@ public final class Terminal {
 
     private Terminal() {}
 
+    /** Runs the command with verbose output, in which no detail is missing and no sentence is wrapped. */
     public static Ended run(String... arguments) {
+        return run(true, arguments);
+    }
+
+    /** Runs the command with the output that users get by default. */
+    public static Ended quiet(String... arguments) {
+        return run(false, arguments);
+    }
+
+    private static Ended run(boolean verbose, String... arguments) {
         PrintStream out = System.out;
         PrintStream err = System.err;
         ByteArrayOutputStream said = new ByteArrayOutputStream();
@@ -31,7 +42,7 @@ public final class Terminal {
         System.setOut(new PrintStream(said, true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(complained, true, StandardCharsets.UTF_8));
         try {
-            int code = Main.execute(arguments);
+            int code = Verbosity.with(verbose, () -> Main.execute(arguments));
             return new Ended(code, lines(said), lines(complained));
         } finally {
             System.setOut(out);

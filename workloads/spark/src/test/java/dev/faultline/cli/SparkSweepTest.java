@@ -54,7 +54,7 @@ class SparkSweepTest {
 
     private static String said(Path results, String... more) throws Exception {
         List<String> words = new ArrayList<>(List.of(SWEEP.split(" ")));
-        words.addAll(List.of("--results", results.toString()));
+        words.addAll(List.of("--verbose", "--results", results.toString()));
         words.addAll(List.of(more));
         Logging.quiet();
         PrintStream out = System.out;

@@ -8,7 +8,11 @@ import dev.faultline.nodeimage.provision.Step;
 public record StepsProgress(ProviderSource.Steps steps) implements Progress {
     @Override
     public void done(Step step) {
-        steps.step(step.name(), step.cached() ? "cached: " + step.detail() : step.detail(), step.millis());
+        if (step.cached()) {
+            steps.cached(step.name(), step.detail(), step.millis());
+        } else {
+            steps.step(step.name(), step.detail(), step.millis());
+        }
     }
 
     @Override

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains a linearizability violation in sentences: which result is impossible, why, and which fault was active. */
 final class Story {
+    /** Ends the sentence that gives the time of the newer operation. */
+    static final String NOT_RESTORED = ", and no later operation restored the old value";
+
     private Story() {}
 
     /** The one-sentence summary. */
@@ -86,8 +89,7 @@ final class Story {
         if (newer == null || madeUp(witness)) {
             story.add("no order of the operations allows it: " + witness.deadEnd());
         } else {
-            story.add("but " + completed(newer) + " at " + seconds(newer.completedAt())
-                    + " s, and no later operation restored the old value");
+            story.add("but " + completed(newer) + " at " + seconds(newer.completedAt()) + " s" + NOT_RESTORED);
             faultAfter(newer, misfit, faults).ifPresent(story::add);
         }
         faults.faults().stream()

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.judge;
 
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Makes values from the system safe to print in one line of a terminal. */
@@ -21,6 +22,15 @@ public final class TerminalText {
     /** A whole sentence without control characters. */
     public static String line(String sentence) {
         return clean(sentence.codePoints());
+    }
+
+    /** Returns a verdict's story without the proofs of faults, and without the line that repeats the verdict's sentence. */
+    public static List<String> shortStory(List<String> story) {
+        return story.stream()
+                .filter(line -> !line.endsWith(Story.NOT_RESTORED))
+                .map(line -> line.replaceFirst("; the fault is proved for (that time|those times): .*", "")
+                        .replaceFirst("(; the fault is proved for \\d+ of them): .*", "$1"))
+                .toList();
     }
 
     private static String clean(IntStream codePoints) {

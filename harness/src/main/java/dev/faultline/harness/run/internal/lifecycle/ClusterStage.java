@@ -61,8 +61,11 @@ public record ClusterStage(RunContext run) {
 
     /** Prints the nodes of a cluster whose creation began at this reading of the clock. */
     public void announce(Cluster cluster, long began) {
-        run.progress.step(
-                "cluster", run.names(cluster).of(cluster.names()) + " " + cluster.standing(), run.millisSince(began));
+        run.startProgress()
+                .step(
+                        "cluster",
+                        run.names(cluster).of(cluster.names()) + " " + cluster.standing(),
+                        run.millisSince(began));
     }
 
     /** Collects the logs and removes the cluster. A failure is printed, and is an incident if the nodes outlive the run. */
@@ -81,7 +84,7 @@ public record ClusterStage(RunContext run) {
         }
         try {
             cluster.close();
-            run.progress.step("cleaned", "logs kept, " + cluster.closed(), run.millisSince(began));
+            run.progress.details().step("cleaned", "logs kept, " + cluster.closed(), run.millisSince(began));
         } catch (RuntimeException e) {
             LOG.error("the cluster could not be removed", e);
             if (cluster instanceof OutlivesRun nodes && nodes.attached()) {

@@ -45,15 +45,17 @@ final class FaultLines {
                 : isProved(window) ? "proved" : proof != null && proof.prevented() ? "prevented" : "NOT PROVED";
         String healed = window.healEnd() == null ? ", NOT HEALED" : "";
         progress.step(window.name(), window.summary() + "  " + proved + healed, held / 1_000_000);
+        boolean routine = isProved(window) && !Refusals.isWhole(window) && window.healEnd() != null;
+        Progress remarks = routine ? progress.details() : progress;
         if (proof != null) {
-            progress.note(proof.summary());
+            remarks.note(proof.summary());
         }
         Segment first = window.timeline().get(0);
         if (first.faults().size() > 1) {
-            progress.note(overlap(window, first, names));
+            remarks.note(overlap(window, first, names));
         }
         if (!window.drift().isEmpty()) {
-            progress.note("deviation from the plan: " + window.drift());
+            remarks.note("deviation from the plan: " + window.drift());
         }
         if (proof == null || window.healEnd() == null) {
             progress.note(window.whyUnfinished());

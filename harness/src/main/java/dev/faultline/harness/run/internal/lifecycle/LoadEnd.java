@@ -200,10 +200,11 @@ final class LoadEnd {
             if (!faults.isRecovered()) {
                 return Next.DONE;
             }
-            progress.step(
-                    "extended",
-                    "the load goes on until these operations are served again: " + String.join(", ", awaited),
-                    clients.now() / 1_000_000);
+            progress.details()
+                    .step(
+                            "extended",
+                            "the load goes on until these operations are served again: " + String.join(", ", awaited),
+                            clients.now() / 1_000_000);
             return load.start(clients.now()).next(clients);
         };
         return phases(onFaults(once(new Operation(LoadRecord.RESUME, null))), onClients(closes), recover)

@@ -199,7 +199,7 @@ public final class LoadStage {
             long took = (recovery.recoveredAt() - recovery.healedAt()) / 1_000_000;
             String latest =
                     recovery.noLaterThanSeen() && !faults.faults().isEmpty() ? " (it may have recovered sooner)" : "";
-            run.progress.step("recovery", recovery.criterion() + latest, took);
+            run.progress.details().step("recovery", recovery.criterion() + latest, took);
         } else if (recovery != null) {
             run.progress.step(
                     "recovery",

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
@@ -77,5 +78,10 @@ public final class RunContext {
 
     long millisSince(long began) {
         return (clock.nanos() - began) / 1_000_000;
+    }
+
+    /** Returns the receiver of the steps before the load. They are details in a simulation, where the user does not wait for them. */
+    Progress startProgress() {
+        return provider.offers(Capability.VIRTUAL_TIME) ? progress.details() : progress;
     }
 }

@@ -60,8 +60,11 @@ public record StartStage(RunContext run, List<Participant> participants) {
         }
         cluster.each(run.entry(cluster), this::warmUp);
         String version = test.system().version(cluster.nodes().get(0));
-        run.progress.step(
-                "system", test.system().name() + " " + version + " is ready on every node", run.millisSince(began));
+        run.startProgress()
+                .step(
+                        "system",
+                        test.system().name() + " " + version + " is ready on every node",
+                        run.millisSince(began));
         checkClient(run.entry(cluster).get(0));
     }
 

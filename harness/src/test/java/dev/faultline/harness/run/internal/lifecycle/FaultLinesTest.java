@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.run.fault.KnownFaults;
@@ -17,10 +18,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FaultLinesTest {
-    private static String printed(List<Window> faults) {
+    private static String printed(boolean verbose, List<Window> faults) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        FaultLines.print(new FaultsRecord(faults, null, List.of()), new ServiceNames(Topology.NONE), console);
+        Verbosity.with(verbose, () -> {
+            FaultLines.print(new FaultsRecord(faults, null, List.of()), new ServiceNames(Topology.NONE), console);
+            return 0;
+        });
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
@@ -30,7 +34,7 @@ class FaultLinesTest {
                 .add("kill", "n1", 1000, 9000)
                 .add("slow", "n2", 2000, 8000)
                 .add("pause", "n3", 3000, 7000);
-        assertThat(printed(faults.windows()))
+        assertThat(printed(true, faults.windows()))
                 .containsSubsequence(
                         "began during F1; together these faults left n2 n3 in a majority",
                         "began during F1 and F2; together these faults left no majority");
@@ -44,8 +48,8 @@ class FaultLinesTest {
         }
         List<Window> faults = new ArrayList<>(kills.windows());
         faults.add(Recorded.window(null, null, List.of(), "no iptables"));
-        assertThat(printed(faults))
-                .contains("F50 ", "NOT PROVED, NOT HEALED", "and 150 more")
+        assertThat(printed(false, faults))
+                .contains("F50 ", "NOT PROVED, NOT HEALED", "no iptables", "and 150 more")
                 .doesNotContain("F51 ");
     }
 }

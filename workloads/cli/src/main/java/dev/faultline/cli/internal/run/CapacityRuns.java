@@ -113,7 +113,7 @@ final class CapacityRuns {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the page: " + e.getMessage(), e);
         }
-        console.line("again: " + ResultsOption.addedTo(command, results));
+        console.command("again: " + ResultsOption.addedTo(command, results));
         return ExitCode.of(record.verdict());
     }
 
@@ -129,6 +129,11 @@ final class CapacityRuns {
             if (!text.startsWith("deviation from the plan")) { // The kill has no planned length either.
                 console.note(text);
             }
+        }
+
+        @Override
+        public Progress details() {
+            return new WithoutBar(console.details());
         }
 
         @Override

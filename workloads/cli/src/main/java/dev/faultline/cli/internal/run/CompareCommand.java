@@ -111,7 +111,7 @@ public final class CompareCommand implements Callable<Integer> {
         return Interrupted.byCtrlC(console, () -> {}, () -> {
             int code = inTurn(tests, seeds, new IndependentRuns(kept, console), comparison);
             console.line("");
-            comparison.lines().forEach(console::line);
+            comparison.lines().forEach(console::command);
             return code;
         });
     }

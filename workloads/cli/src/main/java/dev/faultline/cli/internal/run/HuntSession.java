@@ -222,15 +222,15 @@ final class HuntSession {
     private void print(Finding finding, HuntRecord record) {
         if (record.findings().size() > 1) {
             console.line("");
-            console.line(
+            console.sentence(
                     "round " + finding.round().number() + ": " + finding.round().reason());
-            HuntText.notes(finding).forEach(note -> console.line("  " + note));
+            HuntText.notes(finding).forEach(note -> console.sentence("  " + note));
         }
         console.line("shows:  " + HuntText.symptoms(finding, record));
         console.line("report: " + folder(finding.round()).report());
-        console.line("again:  " + ResultsOption.addedTo(finding.round().command(), results));
+        console.command("again:  " + ResultsOption.addedTo(finding.round().command(), results));
         if (finding.shrunk() != null) {
-            console.line("shrunk: " + ResultsOption.addedTo(finding.shortestCommand(), results));
+            console.command("shrunk: " + ResultsOption.addedTo(finding.shortestCommand(), results));
         }
     }
 
@@ -249,10 +249,10 @@ final class HuntSession {
             console.line("stopped after " + ended + " of " + limits.rounds() + " rounds, because the --budget of "
                     + Amounts.text(limits.budget()) + " was used up");
         }
-        HuntText.result(record, limits.keepGoing()).forEach(console::line);
+        HuntText.result(record, limits.keepGoing()).forEach(console::sentence);
         record.findings().forEach(each -> print(each, record));
         if (finding == null) {
-            console.line("again:  " + command);
+            console.command("again:  " + command);
         }
         console.line("page:   " + page.page());
         return neverRan ? ExitCode.CRASHED : ExitCode.of(record.verdict());

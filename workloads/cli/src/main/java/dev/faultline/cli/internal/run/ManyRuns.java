@@ -96,13 +96,13 @@ final class ManyRuns {
         boolean cutShort = outcomes.size() < until.runs() && !until.isOpen();
         String ran = outcomes.size() + (cutShort ? " of " + until.runs() : "") + " seeds";
         console.step("ran", ran + ": " + words(), Math.round(seconds * 1000));
-        SeriesRemarks.lines(outcomes).forEach(console::line);
+        SeriesRemarks.lines(outcomes).forEach(console::sentence);
         List<Outcome> failures = outcomes.stream()
                 .filter(kept)
                 .sorted(Comparator.comparingLong(Outcome::seed))
                 .toList();
         for (Outcome failure : failures.subList(0, Math.min(ROWS_MAX, failures.size()))) {
-            console.line(String.format(
+            console.sentence(String.format(
                     Locale.ROOT, "  %-8s seed %-12d %s", failure.verdict(), failure.seed(), failure.sentence()));
             console.line("           report: " + failure.folder() + "/report.html");
         }
@@ -110,10 +110,10 @@ final class ManyRuns {
             console.line("  ... and " + (failures.size() - ROWS_MAX) + " more");
         }
         if (!failures.isEmpty()) {
-            console.line("again:  " + ResultsOption.addedTo(failures.get(0).command(), results));
+            console.command("again:  " + ResultsOption.addedTo(failures.get(0).command(), results));
             new ShrunkFailure(results, console, ShrunkFailure.OF_MANY).ofFirst(failures);
         }
-        console.line(inAll(outcomes, failures.size()));
+        console.sentence(inAll(outcomes, failures.size()));
     }
 
     private String inAll(List<Outcome> outcomes, int failures) {

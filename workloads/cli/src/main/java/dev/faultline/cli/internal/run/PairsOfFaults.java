@@ -131,8 +131,8 @@ final class PairsOfFaults {
                 Places.fromHere(this.record)));
         List<Tried> failures = record.failures();
         for (Tried failure : failures.subList(0, Math.min(TOLD_MAX, failures.size()))) {
-            console.line("  " + failure.verdict() + "  " + failure.pair() + ": " + failure.why());
-            console.line("    again: " + ResultsOption.addedTo(failure.again(), results));
+            console.sentence("  " + failure.verdict() + "  " + failure.pair() + ": " + failure.why());
+            console.command("    again: " + ResultsOption.addedTo(failure.again(), results));
         }
         if (runs.next().isPresent()) {
             console.line("the --budget is used up; run the same command again to continue");

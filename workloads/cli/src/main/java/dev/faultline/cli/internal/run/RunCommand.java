@@ -175,8 +175,8 @@ public final class RunCommand implements Callable<Integer> {
             machines.refuse("unless --test-count runs several random seeds in simulation");
         }
         Console console = new Console(asJson ? System.err : System.out);
-        reported.notes().forEach(console::line);
-        asked.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
+        reported.notes().forEach(console::sentence);
+        asked.objectives().forEach(objective -> objective.warning().ifPresent(console::sentence));
         if ((dryRun || atOnce) && Boolean.TRUE.equals(asked.stopOnViolation())) {
             // Runs that print their steps say this themselves.
             LiveJudge.whyNot(asked.workload(), asked.options()).ifPresent(console::line);
@@ -240,7 +240,7 @@ public final class RunCommand implements Callable<Integer> {
         Provider provider = source.ready(asked.system().image(asked.options()), console);
         // What the machine lacks is known for certain only now.
         Test first = options.resolve(asked.seed(), source::lacking);
-        new Lacking(source.lacking(first.faults())).leftOut(first.faults()).forEach(console::line);
+        new Lacking(source.lacking(first.faults())).leftOut(first.faults()).forEach(console::sentence);
         String expected = expected();
         Iterator<Test> tests = tests(asked.seed(), source::lacking);
         RunWatch watch = RunWatch.NOBODY;

@@ -116,7 +116,8 @@ public final class ShrunkFailure {
                         ? "; removing any one of them makes the run pass"
                         : "; the time ran out, so a smaller run may exist"));
         remains.lines().stream().limit(LINES_MAX).forEach(line -> console.line("  " + line));
-        console.line("reason: " + Json.read(kept.verdict(), VerdictRecord.class).sentence());
+        console.sentence(
+                "reason: " + Json.read(kept.verdict(), VerdictRecord.class).sentence());
         console.line("report: " + kept.report());
         return true;
     }

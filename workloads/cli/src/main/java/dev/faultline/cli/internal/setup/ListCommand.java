@@ -2,12 +2,12 @@ package dev.faultline.cli.internal.setup;
 
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Wrapping;
 import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.DescribedSystems;
 import dev.faultline.clients.ClientScheme;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.internal.Wrapping;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;

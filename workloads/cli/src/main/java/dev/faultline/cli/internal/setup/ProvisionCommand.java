@@ -3,6 +3,7 @@ package dev.faultline.cli.internal.setup;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -69,10 +70,13 @@ public final class ProvisionCommand implements Callable<Integer> {
         }
         Console console = new Console(System.out);
         kubernetes.validate();
-        if (!kubernetes.requested() || !images.isEmpty()) {
-            DockerSource.images(images, console);
-        }
-        kubernetes.apply(console);
-        return ExitCode.VALID;
+        // The steps are the result of this command, so it also prints the cached ones.
+        return Verbosity.with(true, () -> {
+            if (!kubernetes.requested() || !images.isEmpty()) {
+                DockerSource.images(images, console);
+            }
+            kubernetes.apply(console);
+            return ExitCode.VALID;
+        });
     }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.cli.internal.console;
+package dev.faultline.harness.internal;
 
 import java.util.ArrayList;
 import java.util.List;
