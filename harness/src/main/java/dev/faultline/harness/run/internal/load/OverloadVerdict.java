@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.load;
 
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.store.MetricsRecord;
@@ -58,6 +59,13 @@ public final class OverloadVerdict {
         Optional<String> outage = neverBack(overloads);
         return Optional.ofNullable(outage.isPresent() ? Verdict.unknown(outage.get()) : verdict)
                 .map(found -> new Finding(NAME, found, details));
+    }
+
+    /** On a starved machine, a sound system cannot serve its earlier rate either, so an overload accuses nobody. */
+    public static Finding onStarvedMachine(Finding finding) {
+        return finding.verdict() instanceof Invalid
+                ? new Finding(NAME, Verdict.unknown("the system stayed overloaded, but on a starved machine"), Map.of())
+                : finding;
     }
 
     /** Describes an outage that lasts through several faults to the end, although no gap between them is long. */

@@ -16,6 +16,9 @@ final class DrillRules {
 
     static List<Result> overloadEnded(StoredRun run) {
         return OverloadVerdict.find(run.measured().metrics()).stream()
+                .map(finding -> !run.hasOldRules() && Starvation.isSevere(run)
+                        ? OverloadVerdict.onStarvedMachine(finding)
+                        : finding)
                 .map(finding -> Result.check(finding, Cause.STAYED_OVERLOADED, Cause.OVERLOAD_UNDECIDED))
                 .toList();
     }

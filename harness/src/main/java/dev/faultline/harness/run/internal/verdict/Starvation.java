@@ -71,6 +71,10 @@ record Starvation(long longest, double share) {
                 : Optional.empty();
     }
 
+    static boolean isSevere(StoredRun run) {
+        return of(run).filter(waits -> waits.share >= SHARE_SEVERE).isPresent();
+    }
+
     private String sentence() {
         return String.format(
                 Locale.ROOT,

@@ -10,10 +10,22 @@ import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OverloadVerdictTest {
+
+    @Test
+    void a_starved_machine_turns_only_a_metastable_failure_into_unknown() {
+        assertThat(Stream.of(Overload.METASTABLE, Overload.RECOVERED)
+                        .map(outcome -> new Overload("a burst", true, 0, 1, 2, outcome, null, "seen"))
+                        .map(overload -> OverloadVerdict.find(List.of(overload)).orElseThrow())
+                        .map(OverloadVerdict::onStarvedMachine)
+                        .map(Finding::verdict))
+                .hasExactlyElementsOfTypes(Unknown.class, Valid.class);
+    }
 
     /** Each fault lasts 9 s, and goodput stays low in the gap after it. */
     @ParameterizedTest
