@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.nodeimage.provision.Progress;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -33,9 +34,12 @@ class KubernetesExamplesIT {
 
     @BeforeAll
     static void buildImages() throws IOException, InterruptedException {
-        assertThat(Harness.lines(TestKubernetes.EXAMPLES.resolve("build-images").toString()))
-                .filteredOn(line -> line.startsWith("sha256:"))
-                .hasSize(2);
+        Process build = new ProcessBuilder(
+                        TestKubernetes.EXAMPLES.resolve("build-images").toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(build.waitFor()).as(output).isZero();
     }
 
     @AfterEach

@@ -62,7 +62,7 @@ final class AccessTrial {
             if (Access.isHere(gateway)) {
                 return Access.ADDRESSES;
             }
-            requireAnswer(ports.to(client, id));
+            requireAnswer(ports.to(client, id, clock));
             return Access.PORTS;
         } finally {
             Removal.remove(client, List.of(new Resource(id, name)), List.of());

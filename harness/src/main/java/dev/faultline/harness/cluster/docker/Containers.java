@@ -146,7 +146,7 @@ final class Containers {
             direct(List.of(address));
             return port -> InetSocketAddress.createUnresolved(address, port);
         }
-        Node.Way way = ports.to(client, node);
+        Node.Way way = ports.to(client, node, Clock.system());
         direct(ports.inside().keySet().stream()
                 .map(way::to)
                 .map(there -> there.getHostString() + ":" + there.getPort())

@@ -1,16 +1,23 @@
 package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,20 +44,21 @@ record PublishedPorts(SortedMap<Integer, Integer> inside) {
                 .toList();
     }
 
-    /** Looks up the published ports of a running container. */
-    Node.Way to(DockerClient client, String container) {
-        Map<ExposedPort, Binding[]> bound = client.inspectContainerCmd(container)
-                .exec()
-                .getNetworkSettings()
-                .getPorts()
-                .getBindings();
+    /** Waits for the published ports of a container. Docker Desktop assigns them some time after the start. */
+    Node.Way to(DockerClient client, String container, Clock clock) {
         Map<Integer, Integer> outside = new HashMap<>();
+        Await.until(clock, Timeouts.seconds(20), Duration.ofMillis(50), () -> {
+            InspectContainerResponse state =
+                    client.inspectContainerCmd(container).exec();
+            inside.forEach((dialled, port) -> hostPort(state, port).ifPresent(found -> outside.put(dialled, found)));
+            return outside.size() == inside.size()
+                    || (state.getState() != null
+                            && Boolean.FALSE.equals(state.getState().getRunning()));
+        });
         inside.forEach((dialled, port) -> {
-            Binding[] bindings = bound.get(ExposedPort.tcp(port));
-            if (bindings == null || bindings.length == 0) {
+            if (!outside.containsKey(dialled)) {
                 throw new ProviderException("the engine has not published port " + port + " of a node", null);
             }
-            outside.put(dialled, Integer.valueOf(bindings[0].getHostPortSpec()));
         });
         return port -> {
             Integer published = outside.get(port);
@@ -60,5 +68,16 @@ record PublishedPorts(SortedMap<Integer, Integer> inside) {
             }
             return InetSocketAddress.createUnresolved(LOOPBACK, published);
         };
+    }
+
+    private static Optional<Integer> hostPort(InspectContainerResponse container, int port) {
+        return Optional.ofNullable(container.getNetworkSettings().getPorts())
+                .map(ports -> ports.getBindings().get(ExposedPort.tcp(port)))
+                .stream()
+                .flatMap(Arrays::stream)
+                .map(Binding::getHostPortSpec)
+                .filter(number -> number != null && number.matches("[1-9]\\d*"))
+                .map(Integer::valueOf)
+                .findFirst();
     }
 }

@@ -60,6 +60,28 @@ class OtherEnginesTest {
     }
 
     @Test
+    void a_port_that_the_engine_assigns_after_the_start_is_awaited() {
+        AccessTrial trial =
+                new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
+        engine.publishing(8474, engine.port());
+        for (String early : List.of(
+                "null",
+                "{}",
+                "{'8474/tcp': null}",
+                "{'8474/tcp': []}",
+                "{'8474/tcp': [{'HostIp': '', 'HostPort': '0'}]}")) {
+            engine.onFirst(
+                    "GET /containers/container/json",
+                    200,
+                    ("{'NetworkSettings': {'Ports': " + early + "}}").replace('\'', '"'));
+            assertThat(trial.on("network", "192.0.2.1")).as(early).isEqualTo(Access.PORTS);
+        }
+        engine.publishing(8474, 0);
+        assertThatThrownBy(() -> trial.on("network", "192.0.2.1"))
+                .hasMessage("the engine has not published port 8474 of a node");
+    }
+
+    @Test
     void where_neither_can_be_reached_one_line_says_so() throws IOException {
         int nobody;
         try (FakeEngine gone = new FakeEngine("1.41")) {

@@ -3,6 +3,8 @@ package dev.faultline.nodeimage.provision;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Downloads packages that Debian lacks, from lists next to a Dockerfile. Packages in {@code conda.txt} go from
@@ -13,6 +15,9 @@ import java.util.Set;
 final class ListedPackages {
     private static final String CONDA = "conda.txt";
     private static final String WHEELS = "requirements.txt";
+
+    /** The images are Debian 12, which has glibc 2.36. */
+    private static final int GLIBC_MINOR = 36;
 
     private final Machine machine;
     private final String system;
@@ -26,12 +31,12 @@ final class ListedPackages {
     void fetch(Set<String> files, Path context) {
         Path folder = context.toAbsolutePath();
         if (files.contains(CONDA)) {
-            String platform = "aarch64".equals(System.getProperty("os.arch")) ? "linux-aarch64" : "linux-64";
+            String platform = "linux-" + processor().replace("x86_64", "64");
             run(
                     "micromamba",
                     "create",
                     "--yes",
-                    "--quiet",
+                    "--no-pyc",
                     "--override-channels",
                     "--channel=conda-forge",
                     "--always-copy",
@@ -41,21 +46,40 @@ final class ListedPackages {
                     "--file=" + folder.resolve(CONDA));
         }
         if (files.contains(WHEELS)) {
-            run(
+            String processor = processor();
+            // pip accepts only the platforms that it is given, and not those of an older glibc.
+            Stream<String> platforms = Stream.concat(
+                            Stream.of("2014"),
+                            IntStream.rangeClosed(5, GLIBC_MINOR).mapToObj(minor -> "_2_" + minor))
+                    .map(glibc -> "--platform=manylinux" + glibc + "_" + processor);
+            Stream<String> download = Stream.of(
                     "pip3",
                     "download",
                     "--no-deps",
                     "--only-binary=:all:",
                     "--dest=" + folder.resolve("wheels"),
                     "--requirement=" + folder.resolve(WHEELS));
+            run(Stream.concat(download, platforms).toArray(String[]::new));
         }
+    }
+
+    /** The engine's processor, as {@code uname -m} prints it. This JVM may be emulated, or on another machine. */
+    private String processor() {
+        return new Docker(machine)
+                .processor()
+                .orElse("amd64")
+                .replace("amd64", "x86_64")
+                .replace("arm64", "aarch64");
     }
 
     private void run(String... words) {
         if (!machine.run(Command.of(words[0], "--version")).ok()) {
             throw new ProvisioningException("the image of " + system + " needs " + words[0] + " on the PATH");
         }
-        Command command = Command.of(words).within(Duration.ofMinutes(15));
+        // Outside Linux, micromamba assumes that there is no glibc.
+        Command command = Command.of(words)
+                .with("CONDA_OVERRIDE_GLIBC", "2." + GLIBC_MINOR)
+                .within(Duration.ofMinutes(15));
         Result result = machine.run(new EnvironmentProxies(machine).onto(command));
         if (!result.ok()) {
             throw ProvisioningException.of("downloading the packages of " + system, command, result);

@@ -17,6 +17,17 @@ class ListedPackagesTest {
     }
 
     @Test
+    void packages_are_for_the_engines_processor_and_the_images_glibc() {
+        machine.on("docker version", says("arm64\n")).on("micromamba", says("")).on("pip3", says(""));
+        fetch("conda.txt");
+        Command create = machine.commands.get(machine.commands.size() - 1);
+        assertThat(create.words()).contains("--platform=linux-aarch64").doesNotContain("--quiet");
+        assertThat(create.environment()).containsEntry("CONDA_OVERRIDE_GLIBC", "2.36");
+        fetch("requirements.txt");
+        assertThat(machine.lines()).last().asString().contains("--platform=manylinux_2_28_aarch64");
+    }
+
+    @Test
     void an_image_without_lists_needs_no_client() {
         fetch("Dockerfile");
         assertThat(machine.commands).isEmpty();

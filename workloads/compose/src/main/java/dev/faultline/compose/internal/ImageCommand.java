@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A {@code docker} command that finds, pulls or builds an image.
@@ -19,7 +20,12 @@ import java.util.Optional;
  * @param expected what it has to print, besides exiting with 0
  */
 public record ImageCommand(List<String> words, Map<String, String> environment, String input, String expected) {
-    private static final int LINES_SHOWN = 3;
+    private static final int LINES_SHOWN = 8;
+
+    /** A failed step is followed by an excerpt of the Dockerfile, which would push its output out of the last lines. */
+    private static final Pattern NOISE =
+            Pattern.compile("\\s*|-{6,}|\\S*Dockerfile\\S*:\\d+| +\\d+ \\|.*| ---> .*|Removing intermediate .*");
+
     private static final Map<String, String> ARCHITECTURES =
             Map.of("x86_64", "amd64", "x86-64", "amd64", "aarch64", "arm64", "i386", "386", "armhf", "arm");
 
@@ -47,6 +53,17 @@ public record ImageCommand(List<String> words, Map<String, String> environment, 
         return ARCHITECTURES.getOrDefault(name, name);
     }
 
+    /** BuildKit prints steps with the values of build arguments, which may be passwords. */
+    private String withoutArguments(String output) {
+        String text = output;
+        for (Map.Entry<String, String> argument : environment.entrySet()) {
+            if (argument.getValue().length() > 3) {
+                text = text.replace(argument.getValue(), "${" + argument.getKey() + "}");
+            }
+        }
+        return text;
+    }
+
     /** Runs it, and returns why it failed; empty if it succeeded. */
     Optional<String> run() throws IOException, InterruptedException {
         return run(Timeouts.IMAGE);
@@ -60,11 +77,13 @@ public record ImageCommand(List<String> words, Map<String, String> environment, 
         if (result.timedOut()) {
             return Optional.of("docker " + words.get(1) + " " + result.summary(limit));
         }
-        List<String> lines =
-                result.out().lines().filter(line -> !line.isBlank()).toList();
+        List<String> lines = result.out()
+                .lines()
+                .filter(line -> !NOISE.matcher(line).matches())
+                .toList();
         String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
         if (!result.ok()) {
-            return Optional.of("docker " + words.get(1) + " failed: " + last);
+            return Optional.of("docker " + words.get(1) + " failed: " + withoutArguments(last));
         }
         return expected.isEmpty() || lines.contains(expected)
                 ? Optional.empty()

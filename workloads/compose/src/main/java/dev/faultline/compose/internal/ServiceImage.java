@@ -131,7 +131,7 @@ public final class ServiceImage {
     }
 
     private static ImageCommand build(Setting build, String name, Optional<String> platform) {
-        List<String> words = new ArrayList<>(List.of("docker", "build", "--quiet", "--force-rm", "--tag", name));
+        List<String> words = new ArrayList<>(List.of("docker", "build", "--force-rm", "--tag", name));
         platform.ifPresent(given -> words.addAll(List.of("--platform", given)));
         Map<String, String> environment = new LinkedHashMap<>();
         if (!build.isText()) {

@@ -24,23 +24,23 @@ class ServiceImageTest {
                 "{image: 'db:3', pull_policy: always}                        | docker pull --quiet db:3",
                 "{image: 'db:3', pull_policy: daily, platform: linux/arm64}  | docker pull --quiet --platform"
                         + " linux/arm64 db:3",
-                "{image: 'db:3', build: 'https://acme.test/db.git#main'} | docker build --quiet --force-rm --tag db:3"
+                "{image: 'db:3', build: 'https://acme.test/db.git#main'} | docker build --force-rm --tag db:3"
                         + " https://acme.test/db.git#main",
-                "{image: 'db:3', build: {context: 'git@acme.test:db', dockerfile: a/b}} | docker build --quiet --force-rm --tag"
+                "{image: 'db:3', build: {context: 'git@acme.test:db', dockerfile: a/b}} | docker build --force-rm --tag"
                         + " db:3 --file a/b git@acme.test:db",
                 "{image: 'db:3', pull_policy: never}                         | docker image inspect --format {{.Id}}"
                         + " db:3",
                 "{image: db, platform: linux/arm64} | docker image inspect --format {{.Architecture}} db, else docker"
                         + " pull --quiet --platform linux/arm64 db",
-                "{image: db, build: 'git@a:b', platform: linux/arm64} | docker build --quiet --force-rm --tag db --platform"
+                "{image: db, build: 'git@a:b', platform: linux/arm64} | docker build --force-rm --tag db --platform"
                         + " linux/arm64 git@a:b",
-                "{image: db, build: 'git@a:b', pull_policy: build} | docker build --quiet --force-rm --tag db git@a:b",
+                "{image: db, build: 'git@a:b', pull_policy: build} | docker build --force-rm --tag db git@a:b",
                 "{image: db, build: 'git@a:b', pull_policy: never} | docker image inspect --format {{.Id}} db, else"
-                        + " docker build --quiet --force-rm --tag db git@a:b",
+                        + " docker build --force-rm --tag db git@a:b",
                 "{image: db, build: 'git@a:b', pull_policy: missing} | docker image inspect --format {{.Id}} db, else"
-                        + " docker pull --quiet db, else docker build --quiet --force-rm --tag db git@a:b",
+                        + " docker pull --quiet db, else docker build --force-rm --tag db git@a:b",
                 "{image: db, build: 'git@a:b', pull_policy: always} | docker pull --quiet db, else docker image"
-                        + " inspect --format {{.Id}} db, else docker build --quiet --force-rm --tag db git@a:b",
+                        + " inspect --format {{.Id}} db, else docker build --force-rm --tag db git@a:b",
             })
     void is_built_or_pulled_as_the_file_says(String service, String command) {
         ServiceImage image = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text));
@@ -72,6 +72,18 @@ class ServiceImageTest {
                 .isEmpty();
         assertThat(new ImageCommand(List.of("echo", "amd64"), Map.of(), "", expected).run())
                 .contains("the local image is for amd64, not for arm64");
+    }
+
+    @Test
+    void a_failed_build_shows_the_error_of_its_step_but_no_argument() throws IOException, InterruptedException {
+        String output =
+                " > [2/2] RUN fetch hush:\n0.21 sh: fetch: not found\n------\nDockerfile:2\n--------------------\n"
+                        + "   2 | >>> RUN fetch $TOKEN\n".repeat(9) + "--------------------\nERROR: failed to solve\n";
+
+        assertThat(new ImageCommand(List.of("sh", "-c", "cat; exit 1"), Map.of("TOKEN", "hush"), output, "")
+                        .run()
+                        .orElseThrow())
+                .endsWith("RUN fetch ${TOKEN}: | 0.21 sh: fetch: not found | ERROR: failed to solve");
     }
 
     @Test
