@@ -1,19 +1,27 @@
 package dev.faultline.harness.junit;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckRecord.When;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.NamedCheck;
+import dev.faultline.harness.system.internal.NamedCheck.Answer;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,6 +183,59 @@ public final class Chaos {
     public Chaos option(String name, String value) {
         settings = settings.withEntry(Setting.OPTIONS, name, value);
         return this;
+    }
+
+    /**
+     * A rule of your own, which Faultline checks beside the workload. It is false if it returns false or throws an {@link
+     * AssertionError}. If it throws anything else or takes more than ten seconds, it has given no answer, which is allowed
+     * during faults. Checks run concurrently with the clients and with each other, and not in simulation.
+     */
+    @FunctionalInterface
+    public interface Condition {
+        boolean holds(Cluster cluster) throws Exception;
+    }
+
+    /** Adds a {@linkplain Condition check} that must hold before the load, every two seconds during it, and after the recovery. */
+    public Chaos always(String name, Callable<Boolean> condition) {
+        return always(name, cluster -> condition.call());
+    }
+
+    /** Like {@link #always(String, Callable)}, for a check that needs the nodes. */
+    public Chaos always(String name, Condition condition) {
+        return check(name, When.ALWAYS, condition);
+    }
+
+    /** Adds a {@linkplain Condition check} that must hold within the recovery time after the load and the recovery. */
+    public Chaos eventually(String name, Callable<Boolean> condition) {
+        return eventually(name, cluster -> condition.call());
+    }
+
+    /** Like {@link #eventually(String, Callable)}, for a check that needs the nodes. */
+    public Chaos eventually(String name, Condition condition) {
+        return check(name, When.EVENTUALLY, condition);
+    }
+
+    /** Adds a {@linkplain Condition check} that must hold at least once, or else the run is UNKNOWN. */
+    public Chaos sometimes(String name, Callable<Boolean> condition) {
+        return sometimes(name, cluster -> condition.call());
+    }
+
+    /** Like {@link #sometimes(String, Callable)}, for a check that needs the nodes. */
+    public Chaos sometimes(String name, Condition condition) {
+        return check(name, When.SOMETIMES, condition);
+    }
+
+    private Chaos check(String name, When when, Condition condition) {
+        NamedCheck.Probe probe = (cluster, entry, timeout) -> {
+            try {
+                return Answer.of(condition.holds(cluster) ? Outcome.TRUE : Outcome.FALSE, "");
+            } catch (AssertionError e) {
+                return Answer.of(Outcome.FALSE, Objects.requireNonNullElse(e.getMessage(), ""));
+            }
+        };
+        List<NamedCheck> checks = new ArrayList<>(settings.get(Setting.CHECKS));
+        checks.add(new NamedCheck(name, when, probe, NamedCheck.TIMEOUT, NamedCheck.INTERVAL, ""));
+        return set(Setting.CHECKS, checks);
     }
 
     /** The expected verdict. It is stored with the run; the caller must assert it. */

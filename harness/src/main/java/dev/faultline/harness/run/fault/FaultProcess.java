@@ -63,6 +63,7 @@ public final class FaultProcess {
     private final PlanClock planClock = new PlanClock();
     private @Nullable EvidenceWaits waits;
     private volatile boolean ending;
+    private Runnable afterRecovery = () -> {};
 
     /** Whether a gradual fault was active when the present step began. */
     private volatile boolean stepBeganInGradual;
@@ -224,6 +225,11 @@ public final class FaultProcess {
         pacer.restartsOnlyIf(served);
     }
 
+    /** Sets what the fault thread does between the last wait for recovery and the final operations. */
+    public void afterRecovery(Runnable action) {
+        afterRecovery = action;
+    }
+
     /** Records something that did not go as planned, which makes the run unknown. */
     public void addIncident(String sentence) {
         records.fail(sentence);
@@ -341,6 +347,7 @@ public final class FaultProcess {
         if (seen.recoveredAt() != null && !supervisor.awaitStable(recoveryWatch::isHurried)) {
             records.fail("a service with a restart policy kept exiting after the last fault");
         }
+        afterRecovery.run();
         watch.check("at the end");
         return said(seen);
     }

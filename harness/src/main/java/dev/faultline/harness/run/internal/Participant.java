@@ -30,6 +30,9 @@ public interface Participant {
     /** @param origin the reading of the field's clock at the history's time zero */
     default void loadStarted(Field field, long origin) {}
 
+    /** The wait for recovery has ended. The run calls it on the fault thread, and may skip it if it is stopped early. */
+    default void beforeFinalReads(boolean recovered) {}
+
     /** The final operations are done and the faults are healed, but the clients are still open. */
     default void loadEnded(FaultsRecord faults, long origin) {}
 

@@ -5,6 +5,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -15,7 +16,7 @@ public final class NamedVerdict {
     private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
 
     /** These checkers quote log lines and error messages. */
-    private static final List<String> QUOTING = List.of("logs", "stats");
+    private static final List<String> QUOTING = List.of("logs", "stats", CheckRecord.FINDING);
 
     private NamedVerdict() {}
 

@@ -96,8 +96,7 @@ public final class LoadStage {
                 run.folder,
                 scheduler.origin(),
                 TimingOptions.pace(test.settings(), test.system(), test.shape().nodes()));
-        run.delay = faults.planClock()::delay;
-        run.earlyIncidents.forEach(faults::addIncident);
+        connect(faults);
         LoadEnd end = new LoadEnd(test, cluster, faults, run.progress, driver != null);
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         Closing closing = () -> participants.forEach(Participant::closeLoad);
@@ -143,6 +142,12 @@ public final class LoadStage {
                 store(tells.events(scheduler.origin()));
             }
         }
+    }
+
+    private void connect(FaultProcess faults) {
+        run.delay = faults.planClock()::delay;
+        run.earlyIncidents.forEach(faults::addIncident);
+        faults.afterRecovery(() -> participants.forEach(each -> each.beforeFinalReads(faults.isRecovered())));
     }
 
     private void drive(LoadDriver load, Interpreter interpreter, Router router) throws InterruptedException {

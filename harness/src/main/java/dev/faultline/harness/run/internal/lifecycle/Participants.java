@@ -9,6 +9,7 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.balancing.RequestCounter;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
+import dev.faultline.harness.run.internal.checks.CheckRunner;
 import dev.faultline.harness.run.internal.monitoring.Monitor;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.system.Monitoring;
@@ -38,6 +39,7 @@ public final class Participants {
         if (!test.monitoring().equals(Monitoring.NONE)) {
             all.add(new Monitor(test, run.provider, run.folder, run.progress, run::isStopped));
         }
+        all.addAll(CheckRunner.of(test, run.folder, run.progress, run::isStopped));
         return all;
     }
 

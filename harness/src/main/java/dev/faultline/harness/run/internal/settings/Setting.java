@@ -16,6 +16,7 @@ import static dev.faultline.harness.run.internal.settings.Syntax.whole;
 import static dev.faultline.harness.run.internal.settings.Syntax.yesOrNo;
 
 import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.system.internal.NamedCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +68,9 @@ public final class Setting<T> {
     public static final Setting<Boolean> FINAL_RESTART = row("--final-restart", "false", flag());
     public static final Setting<Boolean> RAPID = row("--rapid", "false", flag());
     public static final Setting<Integer> MAX_ERRORS = row("--max-errors", "10%", Syntax.percent());
+
+    /** The checks that a test states in Java. They have no option, and so no row in the table. */
+    public static final Setting<List<NamedCheck>> CHECKS = new Setting<>("checks", null, Syntax.objects());
 
     /** The settings that decide which random faults are drawn. A schedule excludes them. */
     public static final List<Setting<?>> OF_RANDOM_FAULTS = List.of(

@@ -85,6 +85,14 @@ final class Syntax<T> {
         return syntax;
     }
 
+    /** A list of objects that have no form as text. */
+    static <E> Syntax<List<E>> objects() {
+        Syntax<List<E>> syntax = new Syntax<>((name, text) -> null, list -> Stream.empty());
+        syntax.copy = List::copyOf;
+        syntax.empty = List.of();
+        return syntax;
+    }
+
     static Syntax<Path> file() {
         return new Syntax<>((name, text) -> Path.of(text), Stream::of);
     }

@@ -9,6 +9,8 @@ import java.util.Locale;
  */
 enum Cause {
     VIOLATION("Read the counterexample, and check that the system claims this guarantee. Then shrink the run."),
+    CHECK_FALSE("Read the check's output, and the logs of the faults before it. If the rule may be false while work is"
+            + " in progress, make it an eventually check."),
     FATAL_LOG("Read the node's log around this line."),
     CANNOT_START("Read the node's log. If the node needs longer to start after a crash, raise --recovery-time."),
     CORRUPT_VALUE("Look in the node's log for damaged data. If you wrote the client, check how it decodes values."),
@@ -38,6 +40,18 @@ enum Cause {
             + " conflict, make the client report it as one."),
     FAULT_WITHOUT_LOAD("Clients must send requests during every fault. Raise --rate or --time-limit. If a fault came"
             + " later than planned, leave more time between the faults in the schedule."),
+    CHECK_UNANSWERED(
+            "Read the check's output in checks.jsonl. If it needs longer, raise its timeout or --recovery-time."),
+    CHECK_NEVER_HELD(
+            "Check that the requests of the load succeed. If the condition is rare, use a longer --time-limit or"
+                    + " other faults."),
+    LOAD_FAILED("Read the command's output in own-load-N.log. It must use the address that Faultline gives it, and pass"
+            + " on a healthy system every time that it is repeated."),
+    LOAD_WITHOUT_EFFECT(
+            "Add a check with when: sometimes that is false at first, and true once a request of your load has"
+                    + " succeeded. If you have one, read the load's output in own-load-N.log."),
+    LOAD_MISSED_FAULT("Make the load send requests without long pauses, or use a longer --fault-hold. For faults on"
+            + " clients, it must use every address in FAULTLINE_ADDRESSES."),
     FAULT_MISSING("Use a longer --time-limit or a shorter --fault-interval, so that every fault fits."),
     DISK_UNUSED(
             "Declare the directory in which the system keeps its data, and check that persistence is" + " turned on."),

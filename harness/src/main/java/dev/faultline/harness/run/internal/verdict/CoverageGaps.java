@@ -48,6 +48,10 @@ final class CoverageGaps {
 
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
     static List<Result> availability(StoredRun run) {
+        if (run.ownLoad().withoutClient()) {
+            return gap(
+                    "whether requests succeed during and after faults (add a client; the figures describe only the port)");
+        }
         if (run.test().objectives().stream()
                 .anyMatch(text -> boundsOutages(text) && !Objective.parse(text).isInverted())) {
             return List.of();
@@ -83,9 +87,9 @@ final class CoverageGaps {
     /** A system that keeps its data only in memory survives partitions and pauses, and may save it at a graceful shutdown. */
     static List<Result> durability(StoredRun run) {
         Set<String> reads = run.workload().reads();
-        if (run.hasOldRules()
-                || UnreachedGroups.isProbe(run)
-                || run.history().operations().stream().allMatch(operation -> reads.contains(operation.function()))) {
+        boolean onlyReads = UnreachedGroups.isProbe(run)
+                || run.history().operations().stream().allMatch(operation -> reads.contains(operation.function()));
+        if (run.hasOldRules() || (onlyReads && run.ownLoad().loads().isEmpty())) {
             return List.of();
         }
         Set<String> killed = run.faults().faults().stream()

@@ -25,7 +25,9 @@ final class DataRules {
         results.add(check(run.ofWorkload(), Cause.VIOLATION));
         run.late().flatMap(LateData::remark).ifPresent(sentence -> results.add(new Result.Remark(sentence)));
         results.addAll(Result.doubts(Cause.NO_FINAL_READ, run.late().flatMap(LateData::unreadKey).stream()));
-        run.workload().notChecked(run.options()).forEach(phrase -> results.add(new Result.NotChecked(phrase)));
+        if (!run.reliesOnChecks()) {
+            run.workload().notChecked(run.options()).forEach(phrase -> results.add(new Result.NotChecked(phrase)));
+        }
         return results;
     }
 

@@ -10,12 +10,14 @@ public final class Rules {
     private static final List<Rule> ALL = List.of(
             // The system kept its guarantees.
             DataRules::workloadIsValid,
+            CheckRules::held,
             FailedStartRule::check,
             DataRules::everyKindSucceeded,
             DataRules::noLogIsFatal,
 
             // The run was a meaningful test.
             FaultRules::metLoad,
+            OwnLoadRules::check,
             ServiceRules::somethingSucceeded,
             ServiceRules::beganHealthy,
             MissingFaults::check,

@@ -20,7 +20,9 @@ import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,6 +46,8 @@ public final class StoredRun {
     private final RunFolder folder;
     private final TestRecord asked;
     private final LoadRecord load;
+    private final OwnLoadRecord ownLoad;
+    private final List<CheckHistory> checks;
     private final TestRecord test;
     private final FaultsRecord faults;
     private final OperationsBeforeWindow earlier;
@@ -68,6 +72,8 @@ public final class StoredRun {
         this.folder = folder;
         asked = Json.read(folder.test(), TestRecord.class);
         load = LoadRecord.read(folder);
+        ownLoad = OwnLoadRecord.read(folder);
+        checks = CheckHistory.of(CheckRecord.read(folder));
         test = load.extend(asked);
         faults = Files.exists(folder.faults())
                 ? Json.read(folder.faults(), FaultsRecord.class)
@@ -128,6 +134,20 @@ public final class StoredRun {
     /** Whether release 0.4 or older made the run, or the run repeats one. It is then judged by the rules of 0.4. */
     boolean hasOldRules() {
         return OldReplay.upTo04(asked.faultline(), asked.options());
+    }
+
+    OwnLoadRecord ownLoad() {
+        return ownLoad;
+    }
+
+    List<CheckHistory> checks() {
+        return checks;
+    }
+
+    /** Whether only named checks look at the data. */
+    boolean reliesOnChecks() {
+        return UnreachedGroups.isProbe(this)
+                && checks.stream().anyMatch(check -> check.when() != CheckRecord.When.SOMETIMES && check.held());
     }
 
     /** How the load ended. */

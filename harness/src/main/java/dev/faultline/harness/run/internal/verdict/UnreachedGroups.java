@@ -31,6 +31,9 @@ final class UnreachedGroups {
     private record Unreached(Group group, boolean empty, String sentence) {}
 
     static List<Result> check(StoredRun run) {
+        if (run.ownLoad().withoutClient()) {
+            return List.of();
+        }
         return find(run).stream()
                 .<Result>map(unreached -> new Result.Remark(unreached.sentence()))
                 .toList();

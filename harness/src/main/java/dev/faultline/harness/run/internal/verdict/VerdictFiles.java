@@ -54,7 +54,11 @@ public final class VerdictFiles {
 
     private static VerdictRecord explain(StoredRun run, Judgement judgement, FaultsRecord faults, long millis) {
         History history = run.history();
-        String claim = run.workload().checker(run.options()).claim();
+        String claim = run.ownLoad().withoutClient()
+                ? "only probed the port while your own load ran"
+                : run.reliesOnChecks()
+                        ? "only measured availability"
+                        : run.workload().checker(run.options()).claim();
         int crashes = CrashPoints.read(run.folder()).firstStart().size();
         VerdictRecords records = new VerdictRecords(judgement, history, run.earlier(), faults, crashes, claim, millis);
         if (!(judgement.verdict() instanceof Invalid invalid)) {

@@ -112,6 +112,9 @@ final class TroubleshootingPage {
             case VIOLATION -> "The history breaks the workload's guarantee.";
             case CANNOT_START ->
                 "A node [kept exiting](../faults/crash-points.md#a-node-that-cannot-start) after a kill or a power failure.";
+            case CHECK_FALSE -> "One of your own checks was false.";
+            case CHECK_UNANSWERED -> "A check gave no answer after the recovery.";
+            case CHECK_NEVER_HELD -> "A `sometimes` check was never true.";
             case FATAL_LOG -> "A node logged a fatal message, such as a panic.";
             case CORRUPT_VALUE -> "A read returned a value that no client wrote.";
             case REPLICAS_DIFFER -> "The final reads still differ after `--recovery-time`.";
@@ -143,6 +146,9 @@ final class TroubleshootingPage {
                     UNDECIDED,
                     NEVER_SUCCEEDED,
                     FAULT_WITHOUT_LOAD,
+                    LOAD_FAILED,
+                    LOAD_WITHOUT_EFFECT,
+                    LOAD_MISSED_FAULT,
                     FAULT_NOT_HEALED,
                     NO_PROGRESS_BETWEEN_FAULTS,
                     INCIDENT,

@@ -1,0 +1,105 @@
+package dev.faultline.harness.run.internal.checks;
+
+import dev.faultline.checkers.internal.BadInputException;
+import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.OwnLoadRecord;
+import dev.faultline.harness.system.internal.HasChecks;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Runs the user's load commands from before the workload until the system has recovered. */
+final class LoadRunner implements Participant {
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    private final Test test;
+    private final HasChecks declared;
+    private final CheckRunner checks;
+    private final RunFolder folder;
+    private final Progress progress;
+    private final BooleanSupplier stopped;
+    private final List<RepeatedCommand> loads = new ArrayList<>();
+
+    LoadRunner(
+            Test test,
+            HasChecks declared,
+            CheckRunner checks,
+            RunFolder folder,
+            Progress progress,
+            BooleanSupplier stopped) {
+        this.test = test;
+        this.declared = declared;
+        this.checks = checks;
+        this.folder = folder;
+        this.progress = progress;
+        this.stopped = stopped;
+    }
+
+    @Override
+    public void beforeCluster() {
+        if (declared.lacksClient() && !test.objectives().isEmpty()) {
+            throw new BadInputException(
+                    "--objective: needs the setting client, because Faultline does not see the replies to your own load");
+        }
+    }
+
+    /** The commands first run alone, so that a check that turns true shows their work and not the workload's. */
+    @Override
+    public void beforeLoad(Field field) {
+        if (stopped.getAsBoolean()) {
+            return;
+        }
+        long began = field.clock().nanos();
+        declared.loads()
+                .forEach((name, command) -> loads.add(new RepeatedCommand(
+                        name, command, field, folder.path().resolve("own-load-" + (loads.size() + 1) + ".log"))));
+        store(began); // A run that is killed later must not look like one without a load.
+        loads.forEach(RepeatedCommand::start);
+        boolean works = Await.until(field.clock(), test.recoveryTime(), POLL, () -> {
+            loads.forEach(RepeatedCommand::requireRunnable);
+            return stopped.getAsBoolean()
+                    || (loads.stream().allMatch(RepeatedCommand::hasSent) && !checks.awaitsEffect());
+        });
+        progress.step(
+                "own load",
+                "started " + String.join(", ", declared.loads().keySet())
+                        + (works ? "" : ", without a visible effect so far"),
+                (field.clock().nanos() - began) / 1_000_000);
+    }
+
+    @Override
+    public void beforeFinalReads(boolean recovered) {
+        AllAtOnce.each(loads, load -> {
+            if (recovered) {
+                load.finish(test.recoveryTime(), stopped);
+            }
+            load.stop();
+        });
+        loads.forEach(RepeatedCommand::killLeftovers);
+    }
+
+    @Override
+    public void loadEnded(FaultsRecord faults, long origin) {
+        loads.forEach(RepeatedCommand::stop);
+        store(origin);
+    }
+
+    private void store(long origin) {
+        new OwnLoadRecord(loads.stream().map(load -> load.record(origin)).toList(), declared.lacksClient())
+                .write(folder);
+    }
+
+    @Override
+    public void beforeTearDown(Cluster cluster) {
+        loads.forEach(RepeatedCommand::stop);
+    }
+}

@@ -1,0 +1,191 @@
+package dev.faultline.harness.run.internal.checks;
+
+import dev.faultline.checkers.internal.BadInputException;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Ending;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Load;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Run;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import dev.faultline.harness.system.internal.UserCommand;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One load command, which starts again whenever it exits, and the measurement of its traffic. */
+final class RepeatedCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(RepeatedCommand.class);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration UNLIMITED = Duration.ofDays(365);
+    private static final Duration TO_STOP = Duration.ofSeconds(30);
+
+    /** A command that only ever exits with an error counts as working once it has run for at least this long. */
+    private static final Duration SURVIVAL = Duration.ofSeconds(5);
+
+    private static final int LOG_CHARS_MAX = 1 << 20;
+    private static final int NOT_EXECUTABLE = 126;
+    private static final int NOT_FOUND = 127;
+
+    private final String name;
+    private final UserCommand command;
+    private final Field field;
+    private final Path log;
+    private final Deque<Run> runs = new ConcurrentLinkedDeque<>();
+    private final Deque<Sample> traffic = new ConcurrentLinkedDeque<>();
+    private final List<TrafficMeter> meters = new ArrayList<>();
+    private final StringBuilder output = new StringBuilder();
+    private final Thread thread = Daemons.create("faultline-own-load", this::repeat);
+    private volatile long startedAt;
+    private volatile boolean unrunnable;
+    private volatile boolean finishing;
+    private volatile boolean stopping;
+    private volatile Ending ending = Ending.STOPPED;
+
+    RepeatedCommand(String name, UserCommand command, Field field, Path log) {
+        this.name = name;
+        this.command = command;
+        this.field = field;
+        this.log = log;
+    }
+
+    void start() {
+        Consumer<Sample> samples = sample -> {
+            if (sample.sent() > 0 || sample.waiting()) {
+                traffic.add(sample);
+            }
+        };
+        for (Node node : CheckRunner.entry(field)) {
+            meters.add(
+                    command.service().isEmpty()
+                            ? new LocalRelay(node, field.clock(), samples)
+                            : new ContainerMeter(field, node, source(), samples));
+        }
+        thread.start();
+    }
+
+    private String source() {
+        return Guests.of(field.cluster())
+                .address(command.service())
+                .orElseThrow(() -> new BadInputException("the load \"" + name + "\" cannot run, because "
+                        + command.service() + " has exited; give that service the entrypoint sleep infinity"));
+    }
+
+    private void repeat() {
+        try {
+            while (!stopping) {
+                startedAt = field.clock().nanos();
+                Shell.Result result = runOnce();
+                if (stopping) {
+                    return;
+                }
+                runs.add(new Run(startedAt, field.clock().nanos(), result.ok(), result.summary(UNLIMITED)));
+                unrunnable = result.exit() == NOT_EXECUTABLE || result.exit() == NOT_FOUND;
+                keep(result);
+                if (finishing && result.ok()) {
+                    ending = Ending.PASSED;
+                    return;
+                }
+                TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("the load {} was stopped", name);
+        }
+    }
+
+    private Shell.Result runOnce() throws InterruptedException {
+        try {
+            return command.run(
+                    field.cluster(), meters.stream().map(TrafficMeter::address).toList(), UNLIMITED);
+        } catch (IOException | RuntimeException e) {
+            return new Shell.Result(NOT_EXECUTABLE, "", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void keep(Shell.Result result) {
+        output.append(Secrets.mask(
+                result.out() + result.err() + "\n--- " + name + " exited with code " + result.exit() + "\n"));
+        output.delete(0, Math.max(0, output.length() - LOG_CHARS_MAX));
+    }
+
+    void requireRunnable() {
+        if (unrunnable) {
+            throw new BadInputException(
+                    "the load \"" + name + "\" cannot run: it " + runs.getLast().summary());
+        }
+    }
+
+    boolean hasSent() {
+        return !traffic.isEmpty();
+    }
+
+    /** Waits until the command passes on the recovered system. One that has never exited may be endless, and is not awaited. */
+    void finish(Duration recoveryTime, BooleanSupplier stopped) {
+        finishing = true;
+        if (runs.isEmpty()) {
+            return;
+        }
+        Clock clock = field.clock();
+        boolean finite = runs.stream().anyMatch(Run::ok);
+        long longest =
+                runs.stream().mapToLong(run -> run.to() - run.from()).max().orElseThrow();
+        long enough = finite ? 2 * longest : Math.max(SURVIVAL.toNanos(), 2 * longest);
+        if (!Await.until(
+                clock,
+                recoveryTime.plusNanos(enough),
+                PAUSE,
+                () -> ending == Ending.PASSED
+                        || stopped.getAsBoolean()
+                        || (!finite && clock.nanos() - startedAt > enough))) {
+            ending = Ending.FAILED;
+        }
+    }
+
+    synchronized void stop() {
+        if (stopping) {
+            return;
+        }
+        stopping = true;
+        thread.interrupt();
+        try {
+            thread.join(TO_STOP.toMillis());
+            TextFiles.write(log, output.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            meters.forEach(TrafficMeter::close);
+        }
+    }
+
+    void killLeftovers() {
+        command.killLeftovers(field.cluster());
+    }
+
+    Load record(long origin) {
+        return new Load(
+                name,
+                runs.stream()
+                        .map(run -> new Run(run.from() - origin, run.to() - origin, run.ok(), run.summary()))
+                        .toList(),
+                traffic.stream()
+                        .map(each -> new Sample(
+                                each.node(), each.from() - origin, each.to() - origin, each.sent(), each.waiting()))
+                        .toList(),
+                ending);
+    }
+}

@@ -1,0 +1,12 @@
+package dev.faultline.harness.run.internal.checks;
+
+import java.net.InetSocketAddress;
+
+/** Leads a load's traffic through a node's proxy for clients, and samples it five times a second. */
+interface TrafficMeter extends AutoCloseable {
+    /** The address that the load connects to. */
+    InetSocketAddress address();
+
+    @Override
+    void close();
+}

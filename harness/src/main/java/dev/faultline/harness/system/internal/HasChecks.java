@@ -1,0 +1,15 @@
+package dev.faultline.harness.system.internal;
+
+import java.util.List;
+import java.util.Map;
+
+/** A system whose description contains the user's own checks or load. */
+public interface HasChecks {
+    List<NamedCheck> checks();
+
+    /** The commands that generate load, by name. */
+    Map<String, UserCommand> loads();
+
+    /** Whether the user declared no client, so that the workload only connects to the entry's port. */
+    boolean lacksClient();
+}

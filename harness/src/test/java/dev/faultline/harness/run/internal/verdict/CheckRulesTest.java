@@ -1,0 +1,137 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckRecord.Phase;
+import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.OwnLoadRecord;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Ending;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Load;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Run;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules on checks and on the user's load. The run has a fault from 3 to 6 s, and a recovery time of 10 s. */
+class CheckRulesTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final String WORKED = "BEFORE FAILED 0, WARM_UP TRUE 0";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALWAYS     | LOAD NO_ANSWER 4, FINAL TRUE 21       | valid
+            ALWAYS     | LOAD FALSE 4, FINAL TRUE 21           | invalid check-false
+            ALWAYS     | LOAD FAILED 1, FINAL TRUE 21          | invalid check-false
+            ALWAYS     | LOAD FAILED 2, FINAL TRUE 21          | valid
+            ALWAYS     | LOAD FAILED 15, FINAL TRUE 21         | valid
+            ALWAYS     | LOAD FAILED 17, FINAL TRUE 21         | invalid check-false
+            ALWAYS     | FINAL FAILED 15                       | invalid check-false
+            ALWAYS     | LOAD TRUE 19, FINAL NO_ANSWER 21      | unknown check-unanswered
+            ALWAYS     | LOAD TRUE 19                          | unknown check-unanswered
+            EVENTUALLY | BEFORE FALSE 0, FINAL TRUE 21         | valid
+            EVENTUALLY | BEFORE TRUE 0, FINAL FALSE 31         | invalid check-false
+            EVENTUALLY | BEFORE TRUE 0, LOAD FALSE 21          | unknown check-unanswered
+            SOMETIMES  | BEFORE FALSE 0, LOAD TRUE 4           | valid
+            SOMETIMES  | BEFORE FALSE 0, FINAL FALSE 21        | unknown check-never-held
+            SOMETIMES  | BEFORE FALSE 0, FINAL NO_ANSWER 21    | unknown check-unanswered
+            ALWAYS     | REPORTED FALSE 4, REPORTED TRUE 8     | invalid check-false
+            ALWAYS     | REPORTED REQUIRED 0                   | unknown check-unanswered
+            SOMETIMES  | REPORTED FALSE 4                      | valid
+            SOMETIMES  | REPORTED REQUIRED 0, REPORTED FALSE 4 | unknown check-never-held
+            """)
+    void the_results_of_a_check_decide_the_verdict(When when, String results, String expected) throws IOException {
+        assertThat(codes(withCheck(when, results))).isEqualTo(expected);
+    }
+
+    @Test
+    void a_false_check_is_reported_with_its_output_and_the_faults_before_it() throws IOException {
+        assertThat(withCheck(When.ALWAYS, "LOAD FALSE 7").verdict(directory).sentence())
+                .matches("the check \"stock\" was false at 8.* s, following F1 \\(.*\\): row 1 / row 2");
+    }
+
+    @Test
+    void a_system_that_did_not_recover_is_not_accused_by_a_failing_command() throws IOException {
+        FaultsRecord down = new FaultsRecord(List.of(), new FaultsRecord.Recovery(0, null, "ready", "down"), List.of());
+
+        assertThat(codes(withCheck(When.ALWAYS, "FINAL FAILED 31").file(folder -> Json.write(folder.faults(), down))))
+                .startsWith("unknown check-unanswered");
+    }
+
+    /** Each character of the traffic is one second, in which the load sent (s), waited (w), or did neither. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ssssssss | 4 | PASSED  | valid
+            ssswwwss | 4 | STOPPED | valid
+            sss...ss | 4 | PASSED  | unknown load-missed-fault
+            ssswwwww | 4 | PASSED  | unknown load-missed-fault
+            swwwwwws | 4 | PASSED  | unknown load-missed-fault
+            ........ | 4 | PASSED  | unknown load-failed
+            ssssssss | 1 | PASSED  | unknown load-failed
+            ssssssss | 4 | FAILED  | unknown load-failed
+            """)
+    void a_load_must_meet_the_fault_and_may_fail_only_in_it(String traffic, int failsAt, Ending ending, String expected)
+            throws IOException {
+        assertThat(codes(withCheck(When.SOMETIMES, WORKED).file(load(traffic, failsAt, ending)::write)))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BEFORE TRUE 0", "BEFORE FAILED 0, LOAD TRUE 2"})
+    void data_from_the_start_or_from_the_workload_is_no_work_of_the_load(String results) throws IOException {
+        assertThat(codes(withCheck(When.SOMETIMES, results).file(load("ssssssss", 4, Ending.PASSED)::write)))
+                .isEqualTo("unknown load-without-effect");
+    }
+
+    private static OwnLoadRecord load(String traffic, int failsAt, Ending ending) {
+        List<Sample> samples = IntStream.range(0, traffic.length())
+                .filter(i -> traffic.charAt(i) != '.')
+                .mapToObj(i -> new Sample(
+                        "n1", i * SECOND, (i + 1) * SECOND, traffic.charAt(i) == 's' ? 5 : 0, traffic.charAt(i) == 'w'))
+                .toList();
+        Run failed = new Run(0, failsAt * SECOND, false, "exited with code 1");
+        return new OwnLoadRecord(List.of(new Load("shoppers", List.of(failed), samples, ending)), false);
+    }
+
+    /** Each result has its phase, its outcome and its start in seconds, and takes one second. */
+    private static EditedRun withCheck(When when, String results) {
+        List<CheckRecord> records = Stream.of(results.split(", ", -1))
+                .map(result -> {
+                    String[] words = result.split(" ", -1);
+                    long from = Long.parseLong(words[2]) * SECOND;
+                    return new CheckRecord(
+                            "stock",
+                            when,
+                            Phase.valueOf(words[0]),
+                            Outcome.valueOf(words[1]),
+                            from,
+                            from + SECOND,
+                            "row 1\nrow 2\n");
+                })
+                .toList();
+        return new EditedRun().file(folder -> CheckRecord.append(folder, records));
+    }
+
+    private String codes(EditedRun run) throws IOException {
+        VerdictRecord verdict = run.verdict(directory);
+        return verdict.causes().stream()
+                .map(VerdictRecord.Reason::code)
+                .distinct()
+                .reduce(verdict.verdict(), (words, code) -> words + " " + code);
+    }
+}
