@@ -37,6 +37,14 @@ class ConsoleWordingTest {
         }
         assertThat(ended.code()).as(printed).isEqualTo(exitCode);
         assertThat(printed).isEqualTo(Files.readString(golden));
+        if (exitCode == 1) {
+            assertThat(results.resolve("latest/report.html"))
+                    .content()
+                    .as("the report, which has what the console leaves out")
+                    .containsOnlyOnce("0 of 800 probe datagrams crossed")
+                    .containsOnlyOnce(">Latency of ")
+                    .doesNotContainPattern("\\bp\\d+ on n");
+        }
     }
 
     private static String withoutWhatVaries(String line, Path results) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Latency tables for all operations and for successful ones, split by reads and writes and by whether a fault was
- * active.
+ * The latency of operations, split by reads and writes and by whether a fault was active. Old runs measured only the
+ * successful ones.
  */
 final class LatencyTable {
     private static final Map<String, String> COLUMNS = columns();
@@ -44,14 +44,15 @@ final class LatencyTable {
     void draw(Html html) {
         AvailabilityFigures availability = metrics.availability();
         if (availability != null && !availability.latencyMillis().isEmpty()) {
-            table(html, "Latency of all operations", availability.latencyMillis());
+            table(html, "Latency of all operations of the load", availability.latencyMillis());
             html.leaf(
                     "p",
-                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer.",
+                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer. metrics.json also has the latencies of successful operations alone.",
                     "class",
                     "q small");
+        } else {
+            table(html, "Latency of successful operations", metrics.latencyMillis());
         }
-        table(html, "Latency of successful operations", metrics.latencyMillis());
     }
 
     /** Draws nothing where no operation was measured. */

@@ -114,7 +114,7 @@ final class StoryRows {
     }
 
     private void operation(Operation operation) {
-        String who = "p" + operation.process() + " on " + StoryWords.name(operation.node());
+        String who = "process " + operation.process() + " on " + StoryWords.name(operation.node());
         String text = cut(operation.text());
         String look = "o " + operation.outcome();
         Long completed = operation.completed();

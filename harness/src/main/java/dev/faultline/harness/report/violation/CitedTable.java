@@ -110,7 +110,7 @@ final class CitedTable {
         }
         html.open("tr").open("td", "class", culprit ? "m bad" : "m", "data-l", "operation");
         html.leaf("span", (culprit ? "✕ " : "") + call.words()).close();
-        html.leaf("td", "p" + call.process() + " on " + run.name(call.node(), 20), "data-l", "process");
+        html.leaf("td", "process " + call.process() + " on " + run.name(call.node(), 20), "data-l", "process");
         String answered = call.outcome() == Outcome.OK
                 ? Figures.moment(call.completedAt())
                 : call.outcome().word();

@@ -9,6 +9,7 @@ import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.TimeAxis;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.RunData;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -118,13 +119,24 @@ final class LaneChart {
                 .toList();
         html.open("div", "class", lane.cut() ? "row lane cut" : "row lane").open("span");
         html.leaf("b", run.name(lane.node(), 10), "class", sameNode ? "again" : "")
-                .text(" t" + lane.thread())
+                .leaf("span", " process", "class", "word")
+                .text(" " + process(lane))
                 .close();
         html.open("div", "class", "tr");
         for (int i = 0; i < mine.size(); i++) {
             bar(html, mine.get(i), i + 1 < mine.size() ? mine.get(i + 1).invokedAt() : lanes.to());
         }
         mark(html).close().close();
+    }
+
+    /** The lane's process in the counterexample, or else at the time of the violation. */
+    private int process(KeyLanes.Lane lane) {
+        return lanes.calls().stream()
+                .filter(call -> lanes.laneOf(call, run).equals(lane))
+                .min(Comparator.comparingInt((Call call) -> -witness.step(call))
+                        .thenComparingLong(call -> Math.abs(call.invokedAt() - witness.at())))
+                .map(Call::process)
+                .orElse(lane.thread());
     }
 
     private void bar(Html html, Call call, long next) {
@@ -189,7 +201,7 @@ final class LaneChart {
             {"sw hollow", "fail"},
             {"sw hatch", "info (outcome unknown)"},
             {"sw hotbox", "impossible result"},
-            {"", "t0, t1 …: client threads"}
+            {"", "A row is one client, which gets a new process number after an unknown outcome."}
         }) {
             html.open("span").leaf("i", "", "class", sign[0]).text(sign[1]).close();
         }

@@ -33,7 +33,7 @@ final class OrderTable {
                                 : "The longest valid order, and the operation that cannot follow it");
         html.open("table", "class", "ord").open("thead").open("tr");
         html.leaf("th", "operation")
-                .leaf("th", "process")
+                .leaf("th", "client")
                 .leaf("th", "start – end (s)", "class", "n")
                 .leaf("th", "value after", "class", "n");
         html.close().close().open("tbody");
@@ -51,8 +51,15 @@ final class OrderTable {
                 order.isEmpty() ? Figures.DASH : order.get(order.size() - 1).value();
         row(html, witness.culprit(), Shown.value(last) + " ✕", "x");
         html.close().close();
-        if (!witness.violation().deadEnd().isBlank()) {
-            html.leaf("p", Shown.cut(witness.violation().deadEnd(), 400), "class", "q small");
+        String reason = Shown.cut(witness.violation().deadEnd(), 400);
+        if (!reason.isBlank()) {
+            html.leaf(
+                    "p",
+                    order.isEmpty()
+                            ? reason
+                            : "In this order: " + reason + ". No other order allows the result either.",
+                    "class",
+                    "q small");
         }
         html.close();
     }
@@ -95,7 +102,7 @@ final class OrderTable {
                     .text(" ");
         }
         html.text(call.words()).close();
-        html.leaf("td", "p" + call.process() + " on " + run.name(call.node(), 20));
+        html.leaf("td", "process " + call.process() + " on " + run.name(call.node(), 20));
         String answered = call.outcome() == Outcome.OK
                 ? Figures.fineMoment(call.completedAt())
                 : call.outcome().word();

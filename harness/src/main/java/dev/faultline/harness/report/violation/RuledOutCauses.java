@@ -39,9 +39,8 @@ final class RuledOutCauses {
         if (fault != null && fault.proved() && fault.fault().proof() != null) {
             html.open("li")
                     .text(fault.title() + " was proved to be active from " + Figures.moment(fault.provedFrom()) + " to "
-                            + Figures.moment(fault.provedTo()) + " s: ");
-            html.leaf("a", Shown.cut(fault.fault().proof().summary(), 400), "href", "#" + fault.id())
-                    .close();
+                            + Figures.moment(fault.provedTo()) + " s. ");
+            html.leaf("a", "See the proof.", "href", "#" + fault.id()).close();
         }
         html.close().close();
     }

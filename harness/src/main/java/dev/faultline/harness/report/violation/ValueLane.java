@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.violation;
 
+import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.TimeAxis;
@@ -90,13 +91,23 @@ final class ValueLane {
                 value = after;
             }
         }
-        add(
-                segments,
-                "must be " + Shown.cut(value, 16),
-                since,
-                witness.culprit().invokedAt(),
-                true);
+        add(segments, conclusion(Shown.cut(value, 16)), since, witness.culprit().invokedAt(), true);
         return segments;
+    }
+
+    /** Only the counterexample's last step fixes the value, and only if no other change can have taken effect after it. */
+    private String conclusion(String value) {
+        Call culprit = witness.culprit();
+        boolean fixed = witness.before()
+                .filter(last -> witness.calls().stream()
+                        .filter(call -> call.index() != last.index() && call.index() != culprit.index())
+                        .filter(call -> !call.reads() && call.outcome() != Outcome.FAIL)
+                        .noneMatch(call -> call.certainAt() >= last.invokedAt() && call.invokedAt() <= witness.at()))
+                .isPresent();
+        if (fixed) {
+            return "must be " + value;
+        }
+        return culprit.reads() ? "cannot be " + Shown.cut(culprit.value(), 16) : value + " in one order";
     }
 
     private static void add(List<Segment> segments, String text, long from, long to, boolean certain) {

@@ -199,10 +199,7 @@ final class Healer {
             }
             window.evidence = window.firing == null ? evidence : window.firing.explain(evidence, window.holdStart);
             LOG.info(
-                    "{} {}: {}",
-                    window.planned.name(),
-                    evidence.proved() ? "proved" : "NOT proved",
-                    evidence.summary());
+                    "{} {}", window.planned.name(), evidence.proved() ? "proved" : "NOT proved: " + evidence.summary());
         } catch (RuntimeException e) {
             LOG.error("{}: could not be proved", window.planned.name(), e);
             window.fail("could not be proved: " + e.getMessage());

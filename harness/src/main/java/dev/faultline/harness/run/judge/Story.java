@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a linearizability violation in sentences: which result is impossible, why, and which fault was active. */
@@ -67,6 +68,34 @@ final class Story {
     private static @Nullable Operation newer(LinearizabilityWitness witness) {
         Staleness staleness = witness.staleness();
         return staleness == null ? null : staleness.newer();
+    }
+
+    /**
+     * Returns the operations of the counterexample. Any of several writes can show that a read was stale, so this takes the
+     * one that the sentence cites. A longer counterexample gains that write and loses nothing.
+     */
+    static List<Operation> steps(LinearizabilityWitness witness) {
+        Staleness staleness = witness.staleness();
+        Operation newer = newer(witness);
+        List<Operation> core = witness.core();
+        if (staleness == null
+                || newer == null
+                || madeUp(witness)
+                || core.stream().anyMatch(step -> step.invokedRank() == newer.invokedRank())) {
+            return core;
+        }
+        Operation writer = staleness.writer();
+        if (core.size() <= 3 && !staleness.newerByItsWriter()) {
+            if (writer == null) {
+                return List.of(newer, witness.misfit());
+            }
+            if (writer.isOk() && writer.completedRank() < newer.invokedRank()) {
+                return List.of(writer, newer, witness.misfit());
+            }
+        }
+        return Stream.concat(core.stream(), Stream.of(newer))
+                .sorted(Comparator.comparingInt(Operation::invokedRank))
+                .toList();
     }
 
     /** The sentence about another violated key. */

@@ -93,8 +93,10 @@ public final class VerdictRecords {
      * Builds a record with this violation and the other non-linearizable keys of the full history.
      *
      * @param seen the history that the witness refers to; it may be a part of the run with fewer invalid keys
+     * @param oldRules whether to keep the checker's own counterexample, which the replay of an old run compares
      */
-    public VerdictRecord notLinearizable(LinearizabilityWitness witness, History seen, LinearizabilityWitness whole) {
+    public VerdictRecord notLinearizable(
+            LinearizabilityWitness witness, History seen, LinearizabilityWitness whole, boolean oldRules) {
         List<Other> others = Stream.concat(Stream.of(new Other(whole.key(), whole.misfit())), whole.others().stream())
                 .filter(other -> !Objects.equals(other.key(), witness.key()))
                 .toList();
@@ -105,7 +107,7 @@ public final class VerdictRecords {
                         .toList(),
                 found(),
                 Stream.concat(
-                                Stream.of(violation(witness, seen)),
+                                Stream.of(violation(witness, oldRules ? witness.core() : Story.steps(witness), seen)),
                                 others.stream().map(this::brief))
                         .toList(),
                 counts,
@@ -166,7 +168,8 @@ public final class VerdictRecords {
     /** What a checker counted, in one line. */
     private static String figures(Map<String, Object> details) {
         return details.entrySet().stream()
-                .filter(detail -> detail.getValue() instanceof Number)
+                .filter(detail ->
+                        detail.getValue() instanceof Number && !detail.getKey().equals("peakBytes"))
                 .map(detail -> figure(((Number) detail.getValue()).longValue(), detail.getKey()))
                 .collect(Collectors.joining(", "));
     }
@@ -233,11 +236,11 @@ public final class VerdictRecords {
         return ofOneKind.size() + " " + (ofOneKind.size() == 1 ? traits.noun() : traits.pluralNoun());
     }
 
-    private static Violation violation(LinearizabilityWitness witness, History seen) {
+    private static Violation violation(LinearizabilityWitness witness, List<Operation> steps, History seen) {
         List<Step> order = witness.longestOrder().stream()
                 .map(placed -> new Step(index(seen, placed.operation().invokedRank()), placed.stateAfter()))
                 .toList();
-        List<Long> core = witness.core().stream()
+        List<Long> core = steps.stream()
                 .map(operation -> index(seen, operation.invokedRank()))
                 .toList();
         return new Violation(

@@ -139,7 +139,7 @@ class StoryBlockTest {
     @Test
     void what_went_wrong_is_told_where_it_is_asked_and_where_it_is_answered() throws Exception {
         assertThat(told(SyntheticStory.staleRead()))
-                .containsSubsequence("p2 on n1 read 3 → 42, sent", "p2 on n1 read 3 → 42, impossible");
+                .containsSubsequence("process 2 on n1 read 3 → 42, sent", "process 2 on n1 read 3 → 42, impossible");
         assertThat(page(SyntheticStory.staleRead()).elements("i"))
                 .filteredOn(band -> band.getAttribute("class").equals("sq-hot"))
                 .hasSize(2);

@@ -40,6 +40,24 @@ class WitnessTest {
     }
 
     @Test
+    void after_overlapping_writes_the_picture_claims_no_single_value() {
+        Call one = call(0, "write", "1", 0, 10, Outcome.OK);
+        Call two = call(2, "write", "2", 20, 30, Outcome.OK);
+        Call three = call(4, "write", "3", 25, 35, Outcome.OK);
+        Call stale = call(6, "read", "1", 50, 55, Outcome.OK);
+        Witness witness = new Witness(
+                violation(stale),
+                List.of(one, two, three, stale),
+                stale,
+                List.of(one, two, stale),
+                List.of(new Witness.Placed(one, "1"), new Witness.Placed(two, "2"), new Witness.Placed(three, "3")));
+        KeyLanes lanes = new KeyLanes(List.of(), List.of(), 4, 0, 100 * MS);
+        assertThat(new ValueLane(witness, lanes).segments())
+                .last()
+                .isEqualTo(new ValueLane.Segment("cannot be 1", 35 * MS, 50 * MS, true));
+    }
+
+    @Test
     void excuses_are_counted_from_the_history() {
         RunData run = SyntheticRun.invalid();
         Witness witness = Witness.of(run, run.verdict().violations().get(0));

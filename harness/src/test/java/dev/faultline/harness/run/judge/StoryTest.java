@@ -125,4 +125,19 @@ class StoryTest {
                 .read(1, 200, 210, key, 1L);
         assertThat(Story.sentence(witness(stale)).codePoints()).noneMatch(Character::isISOControl);
     }
+
+    @Test
+    void of_overlapping_writes_the_steps_have_the_one_that_the_sentence_cites() {
+        for (int first = 0; first < 3; first++) {
+            Recorded recorded = new Recorded().write(0, 100, 110, "a", 9);
+            for (int i = 0; i < 3; i++) {
+                recorded.write(i, 200 + i, i == first ? 300 : 310 + i, "a", i);
+            }
+            LinearizabilityWitness witness = witness(recorded.read(2, 400, 410, "a", 9L));
+            assertThat(Story.sentence(witness)).endsWith("a write of " + first);
+            assertThat(Story.steps(witness))
+                    .extracting(step -> step.function() + " " + step.value())
+                    .containsExactly("write 9", "write " + first, "read 9");
+        }
+    }
 }

@@ -71,8 +71,8 @@ public final class VerdictFiles {
                 Narrowing.toProvedCuts(history, faults, run.workload().reads());
         return run.workload().checker(run.options()).check(narrowed) instanceof Invalid again
                         && again.witness() instanceof LinearizabilityWitness clearer
-                ? records.notLinearizable(clearer, narrowed, witness)
-                : records.notLinearizable(witness, history, witness);
+                ? records.notLinearizable(clearer, narrowed, witness, run.hasOldRules())
+                : records.notLinearizable(witness, history, witness, run.hasOldRules());
     }
 
     private static List<Operation> lost(StoredRun run) {

@@ -90,7 +90,8 @@ final class HuntSession {
 
     /** Hunts, and returns the exit code. Ctrl-C stops the rounds and still prints the result. */
     int execute(Test sample, Duration shrinkTime, Consumer<TestCase> cases) throws InterruptedException {
-        console.line("Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntText.headline(scope));
+        console.sentence(
+                "Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntText.headline(scope));
         Provider provider = tests.source().ready(scope.system().image(sample.options()), console);
         Logging.to(page.log());
         return Interrupted.byCtrlC(console, hunt::stop, () -> {
