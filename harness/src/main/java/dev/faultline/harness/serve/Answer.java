@@ -2,6 +2,7 @@ package dev.faultline.harness.serve;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import dev.faultline.harness.store.internal.RunZip;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -92,7 +93,7 @@ final class Answer {
         begin(OK, "application/zip", FOREIGN, 0, false);
         if (!head) {
             try (OutputStream out = exchange.getResponseBody()) {
-                RunZip.write(run, name, out);
+                new RunZip(name, out).finishWith(run);
             }
         }
     }

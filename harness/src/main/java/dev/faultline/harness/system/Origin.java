@@ -1,6 +1,7 @@
 package dev.faultline.harness.system;
 
 import dev.faultline.harness.store.RecordedVariables;
+import java.util.Map;
 
 /**
  * The file that describes a system.
@@ -9,8 +10,19 @@ import dev.faultline.harness.store.RecordedVariables;
  * @param text the file's content without secrets, which is stored with each run
  * @param variables the environment variables that the description depends on
  * @param monitoring the description's defaults for a test's monitoring
+ * @param files the texts of further files that are stored with each run, by name
  */
-public record Origin(String word, String text, RecordedVariables variables, Monitoring monitoring) {
+public record Origin(
+        String word, String text, RecordedVariables variables, Monitoring monitoring, Map<String, String> files) {
+    public Origin {
+        files = Map.copyOf(files);
+    }
+
+    /** A description without further files. */
+    public Origin(String word, String text, RecordedVariables variables, Monitoring monitoring) {
+        this(word, text, variables, monitoring, Map.of());
+    }
+
     /** A description without monitoring. */
     public Origin(String word, String text, RecordedVariables variables) {
         this(word, text, variables, Monitoring.NONE);

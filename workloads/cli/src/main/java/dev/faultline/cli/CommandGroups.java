@@ -5,6 +5,7 @@ import dev.faultline.cli.internal.check.CheckCommand;
 import dev.faultline.cli.internal.check.GenerateCommand;
 import dev.faultline.cli.internal.results.AnalyzeCommand;
 import dev.faultline.cli.internal.results.IndexCommand;
+import dev.faultline.cli.internal.results.PackCommand;
 import dev.faultline.cli.internal.results.ReportCommand;
 import dev.faultline.cli.internal.results.ServeCommand;
 import dev.faultline.cli.internal.run.CapacityCommand;
@@ -46,7 +47,9 @@ final class CommandGroups {
                             CapacityCommand.class,
                             FaultsCommand.class,
                             NightlyCommand.class)),
-            new Group("Investigate a failure", List.of(ReplayCommand.class, ShrinkCommand.class, AnalyzeCommand.class)),
+            new Group(
+                    "Investigate a failure",
+                    List.of(ReplayCommand.class, ShrinkCommand.class, AnalyzeCommand.class, PackCommand.class)),
             new Group("Browse results", List.of(ServeCommand.class, ReportCommand.class, IndexCommand.class)),
             new Group("Check history files", List.of(CheckCommand.class, GenerateCommand.class)),
             new Group(

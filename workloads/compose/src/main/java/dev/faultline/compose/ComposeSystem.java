@@ -125,7 +125,8 @@ public final class ComposeSystem {
                         sources.word(),
                         PlainYaml.of(secrets.masked()),
                         variables,
-                        MonitoringSetting.of(file.top().need(ComposeFile.SECTION))));
+                        MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
+                        PortableFile.of(file, sources, secrets, variables).asFile()));
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(systems.build(), file.missing());

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -191,10 +192,20 @@ final class FileSecrets {
     /** The file as plain lists and maps, with its secrets masked. */
     @Nullable
     Object masked() {
-        return TextValue.map(file.top(), written, scalar -> {
+        return masked(file.top(), Set.of(), (scalar, masked) -> masked);
+    }
+
+    /**
+     * @param hidden further variables whose values are masked
+     * @param change gets each text and its masked form, and returns what the result has in its place
+     */
+    @Nullable
+    Object masked(Setting top, Set<String> hidden, BiFunction<TextValue, String, String> change) {
+        return TextValue.map(top, written, scalar -> {
             Map<String, String> known = scalar.setting().project().variables();
-            String text = scalar.with(name -> variables.containsKey(name) ? Secrets.MASK : known.get(name));
-            return Secrets.mask(text, scalar.secretsIn(text));
+            String text = scalar.with(
+                    name -> variables.containsKey(name) || hidden.contains(name) ? Secrets.MASK : known.get(name));
+            return change.apply(scalar, Secrets.mask(text, scalar.secretsIn(text)));
         });
     }
 }

@@ -14,11 +14,16 @@ final class PlainYaml {
     private PlainYaml() {}
 
     static String of(@Nullable Object plain) {
+        return withVariables(escaped(plain));
+    }
+
+    /** Writes a file in whose texts a single dollar sign begins a variable. */
+    static String withVariables(@Nullable Object plain) {
         DumpSettings settings = DumpSettings.builder()
                 .setDefaultFlowStyle(FlowStyle.BLOCK)
                 .setSchema(Scalars.SCHEMA)
                 .build();
-        return new Dump(settings).dumpToString(escaped(plain));
+        return new Dump(settings).dumpToString(plain);
     }
 
     /** Escapes dollar signs, which would begin a variable when the file is read again. */

@@ -160,6 +160,7 @@ public final class LoadStage {
 
     private void store(Origin origin) {
         TextFiles.write(run.folder.system(), origin.text());
+        origin.files().forEach((name, text) -> TextFiles.write(run.folder.path().resolve(name), text));
     }
 
     private void store(List<NodeEvent> events) {

@@ -45,7 +45,9 @@ public final class VerdictFiles {
         Json.write(folder.verdict(), verdict);
         Json.write(folder.metrics(), run.metrics());
         TextFiles.write(folder.results(), ResultsEdn.print(verdict) + "\n");
-        TextFiles.write(folder.replay(), ReplayScript.of(test));
+        if (!ReplayScript.isPacked(folder)) {
+            TextFiles.write(folder.replay(), ReplayScript.of(test));
+        }
         if (!folder.replay().toFile().setExecutable(true)) {
             LOG.warn("{} cannot be made executable", folder.replay());
         }

@@ -65,7 +65,7 @@ public final class ReportCommand implements Callable<Integer> {
         return ExitCode.VALID;
     }
 
-    private static RunFolder existing(Path run) {
+    static RunFolder existing(Path run) {
         try {
             RunFolder folder = new RunFolder(Places.fromHere(run.toRealPath()));
             if (!Files.isRegularFile(folder.test())) {

@@ -1,0 +1,210 @@
+package dev.faultline.cli.internal.results;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.judge.ReplayScript;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.ComposeInputs;
+import dev.faultline.harness.store.internal.RunZip;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code faultline pack}: writes a run, and what is needed to repeat it elsewhere, into a zip file. */
+@Command(
+        name = "pack",
+        description = {
+            "Packs a run into a zip file that repeats it elsewhere.",
+            "The zip file has the run, its schedule and its Compose file without secrets, but no packet captures."
+                    + " The command lists the other files that the test uses."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+public final class PackCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "RUN", description = "The run's directory, or the word latest.")
+    Path run = Path.of("latest");
+
+    @Option(
+            names = "--include",
+            paramLabel = "PATH",
+            description = "Also packs this file or directory, with any secrets in it. You can repeat this option.")
+    List<Path> includes = new ArrayList<>();
+
+    @Option(names = "--output", paramLabel = "FILE", description = "The zip file. Default: SYSTEM-WORKLOAD-TIME.zip.")
+    @Nullable
+    Path output;
+
+    @Mixin
+    ResultsOption results = new ResultsOption();
+
+    private final Console console = new Console(System.out);
+    private final Set<Path> packed = new TreeSet<>();
+    private final Set<Path> skipped = new TreeSet<>();
+    /** The paths that an included directory does not bring with it. */
+    private final Set<Path> onlyByName = new TreeSet<>();
+
+    @Override
+    public Integer call() throws IOException {
+        RunFolder folder =
+                new RunFolder(ReportCommand.existing(results.run(run)).path().toRealPath());
+        if (ReplayScript.isPacked(folder)) {
+            throw new IllegalArgumentException("RUN: " + run + " was unpacked from a zip file; pass that file on");
+        }
+        TestRecord record = Json.read(folder.test(), TestRecord.class);
+        String name = (record.system() + "-" + record.workload() + "-"
+                        + folder.path().getFileName())
+                .replaceAll("[^\\w.-]", "_");
+        Path zip = destination(name, folder);
+        Optional<ComposeInputs> compose = ComposeInputs.read(folder);
+        List<Path> named =
+                new ArrayList<>(includes.stream().map(PackCommand::included).toList());
+        PackedTest test = new PackedTest(record, compose, named);
+        test.schedule().stream().filter(Files::isRegularFile).forEach(named::add);
+        onlyByName.add(zip);
+        folder.keptIn(record.system() + "-" + record.workload()).ifPresent(onlyByName::add);
+        compose.ifPresent(inputs -> inputs.sources().forEach(source -> onlyByName.add(inputs.resolve(source))));
+        for (Path path : named) {
+            collect(path);
+        }
+        Map<String, String> texts = new TreeMap<>();
+        if (test.isRepeatable()) {
+            texts.put("replay.sh", test.script(packed));
+        }
+        compose.ifPresent(inputs -> texts.put(test.nameInZip(test.composeFile().orElseThrow()), inputs.compose()));
+        write(zip, name, folder, test, texts);
+        list(test, named, Files.getLastModifiedTime(folder.test()));
+        String shown = Words.inShell(Places.fromHere(zip).toString());
+        console.line("zip:    " + shown);
+        console.command(
+                test.isRepeatable()
+                        ? "again:  unzip " + shown + " && sh " + name + "/replay.sh"
+                        : "This test is written in Java, so only its project can repeat it: " + record.command());
+        return ExitCode.VALID;
+    }
+
+    private Path destination(String name, RunFolder folder) throws IOException {
+        Path zip = (output == null ? Path.of(name + ".zip") : output)
+                .toAbsolutePath()
+                .normalize();
+        Path parent = zip.getParent();
+        if (!zip.toString().endsWith(".zip")
+                || Files.isDirectory(zip)
+                || parent == null
+                || !Files.isDirectory(parent)
+                || !Files.isWritable(parent)
+                || parent.toRealPath().startsWith(folder.path())) {
+            throw new IllegalArgumentException(
+                    "--output: must be a .zip file in a writable directory outside the run, not " + zip);
+        }
+        return zip;
+    }
+
+    private static Path included(Path given) {
+        if (!Files.isReadable(given) || !(Files.isRegularFile(given) || Files.isDirectory(given))) {
+            throw new IllegalArgumentException("--include: must be a readable file or directory, not " + given);
+        }
+        if (isCapture(given)) {
+            throw new IllegalArgumentException(
+                    "--include: packet captures hold passwords, and are never packed: " + given);
+        }
+        return given.toAbsolutePath().normalize();
+    }
+
+    private static boolean isCapture(Path path) {
+        return path.toString().endsWith(".pcap");
+    }
+
+    private void collect(Path path) throws IOException {
+        packed.add(path);
+        if (!Files.isDirectory(path)) {
+            return;
+        }
+        try (Stream<Path> children = Files.list(path)) {
+            for (Path child : children.toList()) {
+                boolean plain = Files.isRegularFile(child, NOFOLLOW_LINKS) || Files.isDirectory(child, NOFOLLOW_LINKS);
+                boolean sensitive = isCapture(child)
+                        || onlyByName.contains(child)
+                        || String.valueOf(child.getFileName()).matches("\\.git|.*\\.env|\\.env\\..*");
+                if (plain && !sensitive && Files.isReadable(child)) {
+                    collect(child);
+                } else {
+                    skipped.add(child);
+                }
+            }
+        }
+    }
+
+    private void write(Path file, String name, RunFolder folder, PackedTest test, Map<String, String> texts)
+            throws IOException {
+        Path partial = Path.of(file + ".part");
+        try {
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(partial))) {
+                RunZip zip = new RunZip(name, out);
+                for (Map.Entry<String, String> text : texts.entrySet()) {
+                    zip.addText(text.getKey(), text.getValue());
+                }
+                for (Path path : packed) {
+                    zip.add(test.nameInZip(path), path);
+                }
+                zip.finishWith(folder.path());
+            }
+            Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    private void list(PackedTest test, List<Path> named, FileTime ran) throws IOException {
+        Set<Path> needed = test.needed();
+        for (Path path : packed) {
+            if (Files.isRegularFile(path) && Files.getLastModifiedTime(path).compareTo(ran) > 0) {
+                console.line("  packed     " + shown(path) + " (changed after the run)");
+            } else if (named.contains(path) || needed.contains(path)) {
+                console.line("  packed     " + shown(path));
+            }
+        }
+        skipped.stream()
+                .filter(path -> !packed.contains(path) && !needed.contains(path))
+                .forEach(path -> console.line("  skipped    " + shown(path)));
+        needed.removeAll(packed);
+        needed.forEach(
+                path -> console.line("  left out   " + shown(path) + (Files.exists(path) ? "" : " (not found)")));
+        if (!needed.isEmpty()) {
+            console.sentence("The test needs what was left out. Check it for secrets, and add it with --include PATH.");
+        }
+        if (test.isRepeatable() && !test.variables().secret().isEmpty()) {
+            console.sentence("To repeat the run, export these secrets: "
+                    + String.join(", ", test.variables().secret()));
+        }
+    }
+
+    private static String shown(Path path) {
+        String text = Places.fromHere(path).toString();
+        return text.isEmpty() ? "." : Words.inShell(text);
+    }
+}

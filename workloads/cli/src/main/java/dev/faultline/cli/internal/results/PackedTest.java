@@ -1,0 +1,144 @@
+package dev.faultline.cli.internal.results;
+
+import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.harness.internal.ShellQuoting;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.judge.ReplayScript;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.ComposeInputs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A stored run's command and the files that it needs. In the zip file, they are below {@code project}, and have the same
+ * positions relative to each other as on this machine.
+ */
+final class PackedTest {
+    private static final List<String> FILE_OPTIONS =
+            Words.list("--schedule,--alert-rules,--tls-ca,--tls-cert,--tls-key");
+    private static final List<String> LIST_OPTIONS = Words.list("--classpath,--values,--settings");
+
+    private final TestRecord test;
+    private final Optional<ComposeInputs> compose;
+    private final List<String> words;
+    /** The files that the command names, by the index of their argument. */
+    private final Map<Integer, List<Path>> arguments = new TreeMap<>();
+
+    private final Path root;
+
+    /** @param included the paths that the user wants in the zip file */
+    PackedTest(TestRecord test, Optional<ComposeInputs> compose, List<Path> included) {
+        this.test = test;
+        this.compose = compose;
+        this.words = ShellQuoting.split(test.variables().inner(test.command()));
+        for (int i = 1; i < words.size(); i++) {
+            List<Path> files = files(words.get(i - 1), words.get(i));
+            if (!files.isEmpty()) {
+                arguments.put(i, files);
+            }
+        }
+        List<Path> all = new ArrayList<>(included);
+        all.addAll(needed());
+        composeFile().ifPresent(all::add);
+        this.root = all.stream()
+                .map(PackedTest::parent)
+                .reduce(PackedTest::commonParent)
+                .orElse(Path.of("/"));
+    }
+
+    private List<Path> files(String option, String value) {
+        boolean system = option.equals("--system");
+        if (system && compose.isPresent()) {
+            return composeFile().stream().toList();
+        }
+        List<String> names = LIST_OPTIONS.contains(option) || (system && DescribedSystems.isFile(value))
+                ? Words.list(value)
+                : FILE_OPTIONS.contains(option) ? List.of(value) : List.of();
+        Path home = Path.of(System.getProperty("faultline.home", ".")).toAbsolutePath();
+        return names.stream().map(name -> home.resolve(name).normalize()).toList();
+    }
+
+    private static Path parent(Path path) {
+        return Objects.requireNonNullElse(path.getParent(), path);
+    }
+
+    private static Path commonParent(Path one, Path other) {
+        return other.startsWith(one) ? one : commonParent(parent(one), other);
+    }
+
+    /** Whether Faultline's command line repeats the run. A test that is written in Java needs its whole project. */
+    boolean isRepeatable() {
+        return words.size() > 1 && List.of("run", "faults").contains(words.get(1));
+    }
+
+    /** Where the masked Compose file belongs. */
+    Optional<Path> composeFile() {
+        return compose.map(inputs -> inputs.resolve("compose.packed.yaml"));
+    }
+
+    /** The files and directories that the test uses. */
+    Set<Path> needed() {
+        Set<Path> needed = new TreeSet<>();
+        arguments.values().forEach(needed::addAll);
+        composeFile().ifPresent(needed::remove);
+        compose.ifPresent(inputs -> inputs.paths().forEach(path -> needed.add(inputs.resolve(path))));
+        return needed;
+    }
+
+    /** The test's schedule, if it has one. */
+    List<Path> schedule() {
+        return arguments.getOrDefault(words.indexOf("--schedule") + 1, List.of());
+    }
+
+    String nameInZip(Path path) {
+        return Path.of("project").resolve(root.relativize(path)).toString();
+    }
+
+    RecordedVariables variables() {
+        Map<String, String> values = new HashMap<>(test.variables().values());
+        Set<String> unset = new TreeSet<>(test.variables().unset());
+        Set<String> secrets = new TreeSet<>(test.variables().secret());
+        compose.ifPresent(inputs -> {
+            secrets.addAll(inputs.secrets());
+            unset.addAll(List.of("COMPOSE_FILE", "COMPOSE_ENV_FILES"));
+        });
+        values.keySet().removeAll(unset);
+        unset.removeAll(secrets);
+        return new RecordedVariables(values, unset, secrets);
+    }
+
+    /** Returns the text of {@code replay.sh} for a zip file with these files of the project. */
+    String script(Collection<Path> packed) throws IOException {
+        Map<String, String> modes = new TreeMap<>();
+        for (Path file : packed) {
+            String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+            if (!mode.matches(Files.isDirectory(file) ? "rwxr.xr-x" : "rw-r.-r--")) {
+                modes.put(
+                        nameInZip(file),
+                        mode.replaceFirst("(...)(...)(...)", "u=$1,g=$2,o=$3").replace("-", ""));
+            }
+        }
+        List<String> moved = new ArrayList<>(words);
+        arguments.forEach(
+                (i, files) -> moved.set(i, files.stream().map(this::nameInZip).collect(Collectors.joining(","))));
+        return ReplayScript.packed(
+                variables(),
+                moved.subList(1, moved.size()),
+                needed().stream().map(this::nameInZip).toList(),
+                modes);
+    }
+}
