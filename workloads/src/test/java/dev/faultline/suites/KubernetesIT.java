@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
@@ -48,6 +49,27 @@ class KubernetesIT {
                         + " --stop-on-violation=yes --seed 1");
 
         assertThat(run.output()).contains("not linearizable");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_local_load_and_a_check_in_a_pod_need_no_client(@TempDir Path folder) throws Exception {
+        Path settings = Files.writeString(folder.resolve("faultline.yaml"), """
+                port: 2379
+                peer-ports: [2380]
+                load:
+                  writer:
+                    run:
+                      local: [curl, -fsS, -m, 2, --noproxy, "*", -d, '{"key": "YQ=="}', "http://{host}:{port}/v3/kv/put"]
+                checks:
+                  written: {when: sometimes, in: etcd, run: etcdctl get a, expect: output}
+                  no other key: {in: etcd, run: etcdctl get --from-key b, expect: no-output}
+                """);
+
+        Harness run = KUBERNETES.run(
+                results, 0, "run " + ETCD + " --settings " + settings + " --faults partition --time-limit 13 --seed 1");
+
+        assertThat(run.verdict().sentence()).contains("\"written\", \"no other key\" held");
     }
 
     @Test

@@ -23,7 +23,9 @@ record ClientUrl(@Nullable Object client, Login login) {
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
     static ClientUrl of(Setting section, FileSecrets secrets) {
-        Object client = OpenPath.filled(section.need("client").plain(), section.need("client"));
+        Object client = DeclaredChecks.replaceClient(section)
+                ? null
+                : OpenPath.filled(section.need("client").plain(), section.need("client"));
         Login given = LoginSettings.of(section, secrets);
         Matcher before = BEFORE_PASSWORD.matcher(client instanceof String text ? text : "");
         if (given.password().isPresent() || !before.find()) {

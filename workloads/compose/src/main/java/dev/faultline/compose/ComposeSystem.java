@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.clients.internal.PortClients;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -15,6 +16,7 @@ import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.tls.internal.HasCertificates;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -150,6 +152,12 @@ public final class ComposeSystem {
             settings.client().actions().forEach(systems::action);
         }
         settings.actions().forEach(systems::action);
+        if (!settings.checks().isEmpty()) {
+            systems.client(HasChecks.class, settings.checks());
+        }
+        if (settings.checks().lacksClient()) {
+            systems.usualRate(PortClients.RATE);
+        }
         settings.limits().start().ifPresent(systems::startsWithin);
         settings.limits().restart().ifPresent(systems::restartsWithin);
         settings.limits().slow().ifPresent(systems::slowAfter);

@@ -81,7 +81,7 @@ final class DeclaredActions {
         return Step.local(directory, command(step.need("local")));
     }
 
-    private String[] command(Setting command) {
+    static String[] command(Setting command) {
         List<String> arguments = command.isText() ? List.of("/bin/sh", "-c", command.text()) : command.texts();
         if (arguments.isEmpty() || (command.isText() && command.text().isBlank())) {
             throw command.wrong("must be a command, but is empty");

@@ -4,12 +4,14 @@ import dev.faultline.clients.ClientKind;
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.command.Command;
+import dev.faultline.clients.internal.PortClients;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Words;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The parsed section {@code x-faultline}, which says how Faultline tests the services of the file.
@@ -43,7 +46,8 @@ record FaultlineSection(
         List<SetupStep> once,
         TimeLimits limits,
         Optional<CertificateSettings> certificates,
-        List<Action> actions) {
+        List<Action> actions,
+        DeclaredChecks checks) {
     static final List<String> KEYS = List.of(
             "nodes",
             "groups",
@@ -62,6 +66,8 @@ record FaultlineSection(
             "once",
             "leader",
             "actions",
+            DeclaredChecks.CHECKS,
+            DeclaredChecks.LOAD,
             BackupSetting.KEY,
             "data",
             "quorum",
@@ -110,7 +116,12 @@ record FaultlineSection(
         section.get(CertificateSettings.KEY)
                 .ifPresent(setting -> CertificateSettings.checkPorts(setting, services, ports));
         Ports entered = entryPorts(section, grouped ? groups : List.of(), ports);
-        ClientKind client = client(section, entered, file.project(), secrets, tls);
+        ClientUrl url = ClientUrl.of(section, secrets);
+        Login login = tls.map(url.login()::over).orElseGet(url::login);
+        Map<String, String> variables = variables(section, file.project());
+        ClientKind client = client(
+                section,
+                () -> ClientKinds.of(url.client(), entered, file.project().folder(), login, variables));
         boolean hasLeader = groups.stream().anyMatch(group -> group.leader().isPresent());
         return new FaultlineSection(
                 nodes,
@@ -123,7 +134,8 @@ record FaultlineSection(
                 once,
                 limits,
                 certificates,
-                DeclaredActions.of(section, hasLeader, file.project().folder()));
+                DeclaredActions.of(section, hasLeader, file.project().folder()),
+                new DeclaredChecks.Reader(file, nodes, url.client(), login, entered, variables).read(section));
     }
 
     /** Checks {@code entry}, and returns the ports of the first service that clients connect to. */
@@ -151,15 +163,14 @@ record FaultlineSection(
         return entered.values().iterator().next();
     }
 
-    private static ClientKind client(
-            Setting section, Ports ports, Project project, FileSecrets secrets, Optional<ClientTls> tls) {
+    private static ClientKind client(Setting section, Supplier<ClientKind> declared) {
+        if (DeclaredChecks.replaceClient(section)) {
+            return new ClientKind(Set.of(TakesOperations.class), new PortClients(), List.of());
+        }
         Setting client = section.need("client");
-        ClientUrl url = ClientUrl.of(section, secrets);
-        Map<String, String> variables = variables(section, project);
-        Login login = tls.map(url.login()::over).orElseGet(url::login);
         ClientKind kind;
         try {
-            kind = ClientKinds.of(url.client(), ports, project.folder(), login, variables);
+            kind = declared.get();
         } catch (IllegalArgumentException e) {
             throw client.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: ", ""));
         }

@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.internal.BackupSetting;
+import dev.faultline.compose.internal.CommandProbe;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -85,6 +86,15 @@ public final class ForeignServices {
         }
         if (settings.once().stream().anyMatch(SetupStep::early)) {
             throw section.wrong("once.early is supported only in Compose files");
+        }
+        if (settings.checks().loads().values().stream()
+                .anyMatch(load -> load.neighbour().isPresent())) {
+            throw section.wrong("a load must have run: {local: COMMAND} here");
+        }
+        if (settings.checks().checks().stream()
+                .anyMatch(check -> check.probe() instanceof CommandProbe probe
+                        && probe.command().neighbour().isPresent())) {
+            throw section.wrong("a check must run in a node or be local here");
         }
         if (settings.client().offered() instanceof TakesOperations) {
             project.variables().forEach(Secrets::addSetting); // a client program inherits them, and may print them

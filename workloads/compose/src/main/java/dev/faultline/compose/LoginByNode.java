@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.image.LeaderFinder;
 import dev.faultline.harness.system.Action;
+import dev.faultline.harness.system.internal.NamedCheck;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -36,7 +37,21 @@ final class LoginByNode {
                 any.once(),
                 any.limits(),
                 any.certificates(),
-                any.actions());
+                any.actions(),
+                checks(any.checks(), node -> actual.apply(node).checks()));
+    }
+
+    private static DeclaredChecks checks(DeclaredChecks any, Function<Node, DeclaredChecks> actual) {
+        List<NamedCheck> checks = IntStream.range(0, any.checks().size())
+                .mapToObj(i -> {
+                    NamedCheck check = any.checks().get(i);
+                    NamedCheck.Probe late = (cluster, entry, timeout) ->
+                            actual.apply(entry.get(0)).checks().get(i).probe().evaluate(cluster, entry, timeout);
+                    return new NamedCheck(
+                            check.name(), check.when(), late, check.timeout(), check.interval(), check.service());
+                })
+                .toList();
+        return new DeclaredChecks(checks, any.loads(), any.lacksClient());
     }
 
     private static Group group(Group any, Function<Node, Group> actual) {

@@ -43,7 +43,7 @@ record AlertRows(AlertFigures figures, TimeAxis axis) {
         }
     }
 
-    private static void open(Html html, String name) {
+    static void open(Html html, String name) {
         html.open("div", "class", "row ch al")
                 .open("span", "class", "long")
                 .leaf("b", Shown.cut(name, 40))

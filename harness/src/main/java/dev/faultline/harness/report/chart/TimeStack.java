@@ -77,6 +77,7 @@ public final class TimeStack {
         new FaultLabels(faults, axis).draw(html);
         backupRow(html);
         violationRow(html);
+        new CheckRows(run.observed(), axis).draw(html);
         new LatencyRow(run, tally).draw(html);
         loadRow(html);
         new RateRow("reads", tally.reads, axis, noReads()).draw(html, loadEnd());

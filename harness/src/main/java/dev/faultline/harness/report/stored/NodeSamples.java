@@ -4,6 +4,8 @@ import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.store.internal.RequestCount;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +23,24 @@ public final class NodeSamples {
     private final Map<String, List<RequestCount>> requests = new HashMap<>();
     private final List<NodeEvent> kubernetesEvents = new ArrayList<>();
     private final PrometheusData monitored = new PrometheusData();
+    private final List<CheckRecord> checks = new ArrayList<>();
+    private OwnLoadRecord ownLoad = OwnLoadRecord.NONE;
+
+    void add(CheckRecord result) {
+        checks.add(result);
+    }
+
+    public List<CheckRecord> checks() {
+        return List.copyOf(checks);
+    }
+
+    void add(OwnLoadRecord record) {
+        ownLoad = record;
+    }
+
+    public OwnLoadRecord ownLoad() {
+        return ownLoad;
+    }
 
     public PrometheusData monitored() {
         return monitored;

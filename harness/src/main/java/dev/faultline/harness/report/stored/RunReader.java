@@ -18,8 +18,10 @@ import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
+import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
 import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.store.internal.RequestCount;
 import dev.faultline.harness.store.internal.SeriesSample;
 import dev.faultline.harness.store.internal.ServiceNames;
@@ -132,6 +134,10 @@ public final class RunReader {
         lines(folder.roles(), RoleChange.class, observed::add);
         lines(folder.events(), NodeEvent.class, observed::add);
         lines(folder.balancing(), RequestCount.class, observed::add);
+        lines(CheckRecord.in(folder), CheckRecord.class, observed::add);
+        if (Files.exists(OwnLoadRecord.in(folder))) {
+            observed.add(json(OwnLoadRecord.in(folder), OwnLoadRecord.class, OwnLoadRecord.NONE));
+        }
         lines(SeriesSample.in(folder), SeriesSample.class, observed.monitored()::add);
         try {
             AlertFigures.read(folder).ifPresent(observed.monitored()::set);

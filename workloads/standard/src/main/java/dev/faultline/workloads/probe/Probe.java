@@ -13,6 +13,7 @@ import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.workloads.internal.FinalCheck;
 import java.util.List;
 import java.util.Set;
@@ -46,10 +47,10 @@ public final class Probe implements Workload<Service> {
         return true;
     }
 
-    /** It checks no guarantee, so a hunt has nothing to find with it. */
+    /** It checks no guarantee, so a hunt needs it only to accompany the user's own checks. */
     @Override
     public boolean isGuaranteedBy(SystemUnderTest system, Options options) {
-        return false;
+        return system instanceof HasChecks;
     }
 
     @Override

@@ -147,10 +147,20 @@ final class PodNode implements AutoCloseable {
                 .ok();
     }
 
+    /** Keeps about the first mebibyte. */
+    private static final class BoundedOutput extends ByteArrayOutputStream {
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            if (size() < (1 << 20)) {
+                super.write(bytes, offset, length);
+            }
+        }
+    }
+
     /** Runs a command in the main container, as {@code kubectl exec} does. Kubernetes cannot end a command that times out. */
     Shell.Result exec(Duration timeout, List<String> command) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        ByteArrayOutputStream out = new BoundedOutput();
+        ByteArrayOutputStream err = new BoundedOutput();
         int exit;
         try (ExecWatch watch = site.client()
                 .pods()

@@ -128,6 +128,8 @@ public record Description(ForeignServices settings, Subject subject, boolean log
         List<PodSet> sets = PodSet.among(
                 Stream.concat(objects.stream(), running.autoscalers().stream()).toList());
         Setting section = settings.map(file -> inFile(file, project)).orElseGet(() -> inAnnotation(sets, project));
+        section.refuse(
+                List.of("checks", "load"), "they need a system that Faultline deploys from manifests or a chart");
         List<SelectedPods> selected = SelectedPods.in(section);
         if (selected.isEmpty() == words.contains(SelectedPods.KEY)) {
             throw section.wrong(

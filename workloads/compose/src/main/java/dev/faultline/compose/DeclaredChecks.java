@@ -1,0 +1,168 @@
+package dev.faultline.compose;
+
+import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.http.HttpProbe;
+import dev.faultline.compose.internal.CommandProbe;
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.yaml.Project;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.system.internal.HasChecks;
+import dev.faultline.harness.system.internal.NamedCheck;
+import dev.faultline.harness.system.internal.UserCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The settings {@code checks} and {@code load}. Reading them runs no command. */
+record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, boolean lacksClient)
+        implements HasChecks {
+    static final String CHECKS = "checks";
+    static final String LOAD = "load";
+
+    boolean isEmpty() {
+        return checks.isEmpty() && loads.isEmpty();
+    }
+
+    /** Whether the section has a load of its own in place of a client. */
+    static boolean replaceClient(Setting section) {
+        return section.get("client").isEmpty() && !entries(section, LOAD).isEmpty();
+    }
+
+    private static List<Setting> entries(Setting section, String key) {
+        return section.get(key).map(Setting::entries).orElse(List.of());
+    }
+
+    /**
+     * @param client the plain value of the setting {@code client}, if any
+     * @param ports those of the entry
+     * @param variables for commands on this machine
+     */
+    record Reader(
+            ComposeFile file,
+            List<Service> nodes,
+            @Nullable Object client,
+            Login login,
+            Ports ports,
+            Map<String, String> variables) {
+        DeclaredChecks read(Setting section) {
+            Map<String, UserCommand> loads = new LinkedHashMap<>();
+            for (Setting load : entries(section, LOAD)) {
+                load.allow(List.of("in", "run"));
+                loads.put(name(load), command(load, true));
+            }
+            return new DeclaredChecks(
+                    entries(section, CHECKS).stream().map(this::check).toList(), loads, replaceClient(section));
+        }
+
+        private static String name(Setting entry) {
+            try {
+                NamedCheck.requireName(entry.name());
+                return entry.name();
+            } catch (IllegalArgumentException e) {
+                throw entry.wrong(String.valueOf(e.getMessage()));
+            }
+        }
+
+        private NamedCheck check(Setting entry) {
+            entry.allow(List.of("when", "in", "run", "request", "expect", "timeout", "every"));
+            String when = entry.get("when", word -> word.oneOf("always", "eventually", "sometimes"))
+                    .orElse("always");
+            if (entry.get("run").isPresent() == entry.get("request").isPresent()) {
+                throw entry.wrong("must have either run or request");
+            }
+            NamedCheck.Probe probe = entry.get("request").isPresent()
+                    ? request(entry)
+                    : new CommandProbe(
+                            command(entry, false),
+                            entry.get(
+                                    "expect",
+                                    word -> word.oneOf("output", "no-output").equals("output")));
+            return new NamedCheck(
+                    name(entry),
+                    When.valueOf(when.toUpperCase(Locale.ROOT)),
+                    probe,
+                    entry.get("timeout", Reader::time).orElse(NamedCheck.TIMEOUT),
+                    entry.get("every", Reader::time).orElse(NamedCheck.INTERVAL),
+                    entry.get("in", Setting::text).orElse(""));
+        }
+
+        private static Duration time(Setting setting) {
+            Duration time = setting.durationOrSeconds();
+            if (time.compareTo(Duration.ofMillis(100)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
+                throw setting.wrong("must be from 100ms to 1h");
+            }
+            return time;
+        }
+
+        private NamedCheck.Probe request(Setting entry) {
+            entry.refuse(List.of("in"), "a request always goes to the entry");
+            String request = entry.need("request").text();
+            String condition = entry.need("expect").text();
+            try {
+                return new HttpProbe(client, login, ports, request, condition);
+            } catch (IllegalArgumentException e) {
+                throw entry.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: probe", "request"));
+            }
+        }
+
+        private UserCommand command(Setting entry, boolean isLoad) {
+            Setting run = entry.need("run");
+            Project project = file.project();
+            String scheme = login.tls().isPresent() ? "https" : "http";
+            if (run.hasEntries()) {
+                run.allow(List.of("local"));
+                entry.refuse(List.of("in"), "a local command runs on this machine");
+                project.variables().forEach(Secrets::addSetting); // The command inherits them, and may print them.
+                return new UserCommand(
+                        List.of(DeclaredActions.command(run.need("local"))),
+                        "",
+                        Optional.empty(),
+                        project.folder(),
+                        variables,
+                        scheme);
+            }
+            Service service = service(entry, isLoad);
+            List<String> arguments = new ArrayList<>(List.of(DeclaredActions.command(run)));
+            if (isLoad && !run.isText()) {
+                arguments.addAll(
+                        0,
+                        List.of(
+                                UserCommand.SHELL,
+                                "-c",
+                                "exec \"$@\"",
+                                "sh")); // Only a shell's command can be stopped.
+            }
+            Optional<Neighbour> neighbour = nodes.contains(service)
+                    ? Optional.empty()
+                    : Optional.of(new AuxiliaryContainer(service, project.name(), 1, Optional.empty()));
+            return new UserCommand(arguments, service.name(), neighbour, project.folder(), Map.of(), scheme);
+        }
+
+        /** Faults would hit a load on a node, and its traffic would look like the node's own. */
+        private Service service(Setting entry, boolean isLoad) {
+            List<Service> allowed = file.services().values().stream()
+                    .filter(service -> service.replicas() > 0 && !(isLoad && nodes.contains(service)))
+                    .toList();
+            String name = entry.get("in", Setting::text).orElse("");
+            return allowed.stream()
+                    .filter(service -> service.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> entry.wrong("in must name a service"
+                            + (isLoad ? " that is not among the nodes" : "") + " ("
+                            + (allowed.isEmpty()
+                                    ? "there is none"
+                                    : allowed.stream().map(Service::name).collect(Collectors.joining(", ")))
+                            + "); or use run: {local: COMMAND}"));
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.faultline.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.system.internal.HasChecks;
+import dev.faultline.harness.system.internal.NamedCheck.Answer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeclaredChecksTest {
+    @TempDir
+    private Path directory;
+
+    private HasChecks read(String settings) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("compose.yaml"),
+                "services: {db: {image: db}, tests: {image: db}}\nx-faultline: {nodes: db, port: 80, " + settings
+                        + "}");
+        return (HasChecks) ComposeSystem.read(file, "compose.yaml", Map.of("SHOP_TOKEN", "kx81-hidden-4711"))
+                .system();
+    }
+
+    private Answer evaluate(String check, int port) throws Exception {
+        Topology.Member member = new Topology.Member("n1", "db", "db", null, new Ports(List.of(80), List.of()));
+        Node node =
+                new Node("n1", "127.0.0.1", null, any -> InetSocketAddress.createUnresolved("127.0.0.1", port), member);
+        return read("load: {users: {in: tests, run: ls}}, checks: {rule: {" + check + "}}")
+                .checks()
+                .get(0)
+                .probe()
+                .evaluate(null, List.of(node), Duration.ofSeconds(20));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true                             | no-output | TRUE      | false
+            echo Warning: a password >&2     | no-output | TRUE      | false
+            echo row                         | no-output | FALSE     | false
+            echo row; exit 1                 | no-output | NO_ANSWER | false
+            echo Tabelle fehlt >&2           | no-output | NO_ANSWER | false
+            echo row                         | output    | TRUE      | false
+            echo                             | output    | FAILED    | false
+            test {port} = $$FAULTLINE_PORT   |           | TRUE      | false
+            echo AssertionError: >&2; exit 1 |           | FAILED    | false
+            echo ERROR: table >&2; exit 1    |           | FAILED    | true
+            echo ERROR: table >&2            |           | NO_ANSWER | false
+            exit 2                           |           | NO_ANSWER | false
+            """)
+    void a_command_answers_only_if_it_ran(String command, String expect, Outcome outcome, boolean suspect)
+            throws Exception {
+        Answer answer =
+                evaluate("run: {local: '" + command + "'}" + (expect == null ? "" : ", expect: " + expect), 1234);
+
+        assertThat(answer.outcome()).isEqualTo(outcome);
+        assertThat(answer.suspect()).isEqualTo(suspect);
+    }
+
+    @Test
+    void a_secret_of_the_environment_is_not_stored() throws Exception {
+        Files.writeString(directory.resolve("token"), "kx81-hidden-4711");
+        Answer answer = evaluate("run: {local: cat token}", 1234);
+
+        assertThat(CheckRecord.reported("rule", CheckRecord.When.ALWAYS, answer.outcome(), null, answer.output())
+                        .output())
+                .isEqualTo("***");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /open=0  | 200 | {"open": 0} | TRUE
+            /open=0  | 200 | {"open": 1} | FALSE
+            no /open | 200 | <html>      | NO_ANSWER
+            no /open | 500 | {}          | NO_ANSWER
+            200      | 500 | {}          | FAILED
+            200      | 503 | {}          | NO_ANSWER
+            404      | 404 | {}          | TRUE
+            """)
+    void a_request_answers_by_its_condition(String condition, int status, String body, Outcome outcome)
+            throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/outbox", exchange -> {
+            exchange.sendResponseHeaders(status, body.length());
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            assertThat(evaluate(
+                                    "request: GET /outbox, expect: " + condition,
+                                    server.getAddress().getPort())
+                            .outcome())
+                    .isEqualTo(outcome);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            load: {a: {in: db, run: ls}}                 | not among the nodes (tests)
+            checks: {a: {run: ls}}                       | in must name a service (db, tests)
+            checks: {a: {in: db}}                        | either run or request
+            checks: {a: {in: db, run: {local: ls}}}      | runs on this machine
+            checks: {a: {in: db, run: ls, when: often}}  | eventually
+            checks: {a: {in: db, run: ls, expect: rows}} | no-output
+            checks: {a: {in: db, run: ls, every: 1ms}}   | from 100ms to 1h
+            checks: {a: {request: GET /, expect: fine}}  | must be a status
+            checks: {a: {request: nonsense, expect: 200}} | a: request
+            checks: {a"b: {in: db, run: ls}}             | without double quotes
+            """)
+    void a_mistake_names_what_is_allowed(String settings, String message) {
+        assertThatThrownBy(() -> read("client: 'http://{host}:{port}/', " + settings))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("compose.yaml")
+                .hasMessageContaining(message);
+    }
+}

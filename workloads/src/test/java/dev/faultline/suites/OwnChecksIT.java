@@ -1,0 +1,151 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.faultline.cli.Terminal;
+import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.Symptoms;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The checkout service of the tutorial, under its own load and checks. */
+@ExtendWith(Containers.class)
+@Isolated("pytest must start again within a fault")
+@Tag("slow")
+class OwnChecksIT {
+    private static final Path EXAMPLE = Path.of("../docs/examples/checkout").toAbsolutePath();
+    private static final String PAUSE = "--faults=pause@payments";
+    private static final String SHORT_WAITS = "--recovery-time=8s";
+
+    @TempDir
+    Path folder;
+
+    private final Map<String, String> environment = new HashMap<>();
+
+    private Harness run(int exitCode, String settings, String... options) throws IOException, InterruptedException {
+        environment.put(
+                "BASE",
+                DockerSource.images(List.of(), new Console(new PrintStream(OutputStream.nullOutputStream())))
+                        .node());
+        Path more = Files.writeString(folder.resolve("more.yaml"), settings);
+        List<String> words =
+                new ArrayList<>(List.of("run", "--system=" + EXAMPLE.resolve("compose.yaml") + "," + more, "--seed=1"));
+        words.addAll(List.of(options));
+        words.add("--time-limit=16");
+        Harness run =
+                Harness.start(Files.createTempDirectory(folder, "results"), environment, words.toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        return run;
+    }
+
+    private void findsOnlyTheDoubleCharge(String settings) throws IOException, InterruptedException {
+        // Only the load gets replies, so the proof of the second fault shows that it passes the proxy for clients.
+        Harness sound = run(0, settings, PAUSE + ",reply:client");
+        environment.put("KEYS", "fresh");
+        Harness broken = run(1, settings, PAUSE);
+
+        assertThat(sound.verdict().sentence()).contains("\"no double charge\", \"orders exist\" held");
+        assertThat(Symptoms.of(broken.verdict())).containsExactly("checks: \"no double charge\"");
+        assertThat(broken.folder().report()).content().contains("class=\"at to cf\"", "traffic of shoppers");
+        String stored = Files.readString(CheckRecord.in(broken.folder()));
+        assertThat(Terminal.run("analyze", broken.folder().path().toString()).code())
+                .isEqualTo(1);
+        assertThat(CheckRecord.in(broken.folder())).hasContent(stored);
+    }
+
+    @Test
+    void pytest_in_a_service_finds_the_double_charge() throws IOException, InterruptedException {
+        findsOnlyTheDoubleCharge("x-faultline: {}");
+    }
+
+    @Test
+    void k6_on_this_machine_finds_the_double_charge() throws IOException, InterruptedException {
+        assumeFalse(Harness.lines("sh", "-c", "command -v micromamba").isEmpty(), "micromamba is needed to install k6");
+        Path k6 = folder.resolve("k6");
+        List<String> said = Harness.lines(
+                "micromamba",
+                "create",
+                "-qy",
+                "-p",
+                k6.toString(),
+                "--override-channels",
+                "-c",
+                "conda-forge",
+                "k6=1.2.3");
+        assertThat(k6.resolve("bin/k6")).as("%s", said).exists();
+        environment.put("PATH", k6.resolve("bin") + ":" + System.getenv("PATH"));
+
+        findsOnlyTheDoubleCharge(Files.readString(EXAMPLE.resolve("k6.yaml")));
+    }
+
+    @Test
+    void a_load_whose_requests_all_fail_is_unknown_although_the_workload_writes()
+            throws IOException, InterruptedException {
+        Harness run = run(2, """
+                x-faultline:
+                  client:
+                    set: {add: 'POST /orders {"id": {value}}', read: GET /orders}
+                  load:
+                    shoppers: {run: "FAULTLINE_URL=$$FAULTLINE_URL/wrong python3 -m pytest --tb=no; true"}
+                """, PAUSE, SHORT_WAITS, "--rate=10");
+
+        assertThat(run.verdict().causes())
+                .extracting(VerdictRecord.Reason::code)
+                .contains("load-without-effect");
+    }
+
+    @Test
+    void a_load_that_falls_silent_is_unknown_and_ends_before_the_last_checks()
+            throws IOException, InterruptedException {
+        Harness run = run(2, """
+                x-faultline:
+                  load:
+                    shoppers: {run: "python3 -m pytest; tail -f /dev/null"}
+                  checks:
+                    the load is gone: {in: tests, run: "! grep -sx tail /proc/*/comm"}
+                """, PAUSE, "--first-fault=5s");
+
+        assertThat(run.verdict().causes())
+                .extracting(VerdictRecord.Reason::code)
+                .contains("load-missed-fault")
+                .doesNotContain("check-unanswered", "load-failed");
+    }
+
+    @Test
+    void a_misspelled_table_stops_the_test() throws IOException, InterruptedException {
+        Harness run = run(254, """
+                x-faultline:
+                  checks:
+                    no double charge: {run: "sqlite3 db 'select 1 from chargez' | head"}
+                """, PAUSE, SHORT_WAITS);
+
+        assertThat(run.output()).contains("\"no double charge\" cannot run", "no such table: chargez");
+    }
+
+    @Test
+    void a_check_that_begins_to_hang_is_unknown() throws IOException, InterruptedException {
+        Harness run = run(2, """
+                x-faultline:
+                  checks:
+                    hangs: {in: orders, run: mkdir once || sleep 600, timeout: 3s}
+                """, "--faults=kill@payments", SHORT_WAITS);
+
+        assertThat(run.verdict().sentence()).contains("\"hangs\" gave no answer after the recovery", "within 3 s");
+    }
+}
