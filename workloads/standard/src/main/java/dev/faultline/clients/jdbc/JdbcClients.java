@@ -105,6 +105,10 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
     private TransactedConnection connect(Node node, Options options, Duration timeout) throws SQLException {
         String server = url.apply(node);
         Properties properties = timeLimits(server, timeout);
+        if (server.startsWith("jdbc:postgresql:")) {
+            // Named prepared statements belong to a session, which a pooler does not keep.
+            properties.setProperty("prepareThreshold", "0");
+        }
         properties.putAll(login.apply(node));
         Connection connection = DriverManager.getConnection(server, properties);
         try {

@@ -7,6 +7,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs transactions over one JDBC connection and classifies their failures. A transaction that failed before its commit
@@ -28,6 +29,13 @@ public final class TransactedConnection implements AutoCloseable {
     private final Demarcation demarcation;
 
     /**
+     * The statement that sets the isolation level of one transaction; null if the session keeps the level. PostgreSQL's
+     * poolers give each transaction another session, so a session's level would be lost, and would leak to other clients.
+     * For MySQL, ProxySQL tracks the session's level.
+     */
+    private final @Nullable String setLevel;
+
+    /**
      * Takes ownership of a connection, and closes it if this constructor fails.
      *
      * @param timeout the time after which a request is abandoned, if the driver supports that
@@ -42,7 +50,12 @@ public final class TransactedConnection implements AutoCloseable {
         this.demarcation = demarcation;
         try {
             limit(connection, timeout);
-            connection.setTransactionIsolation(isolation.level);
+            if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+                setLevel = "SET TRANSACTION ISOLATION LEVEL " + isolation.name().replace('_', ' ');
+            } else {
+                setLevel = null;
+                connection.setTransactionIsolation(isolation.level);
+            }
             connection.setAutoCommit(false);
         } catch (SQLException | RuntimeException e) {
             close();
@@ -73,6 +86,9 @@ public final class TransactedConnection implements AutoCloseable {
     public <T> T transact(Work<T> work) throws Exception {
         T result;
         try {
+            if (setLevel != null) {
+                Statements.execute(connection, setLevel);
+            }
             demarcation.begin(connection);
             result = work.on(connection);
         } catch (Exception e) {

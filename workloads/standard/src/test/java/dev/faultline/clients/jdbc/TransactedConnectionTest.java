@@ -7,7 +7,9 @@ import dev.faultline.harness.client.DefiniteFailure;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
@@ -25,6 +27,12 @@ class TransactedConnectionTest {
     private final List<String> calls = new ArrayList<>();
     private @Nullable SQLWarning warning;
     private boolean closed;
+    private String product = "MariaDB";
+
+    private <T> T answering(Class<T> type, Object answer) {
+        return type.cast(Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer));
+    }
 
     /** @param failures the SQL state with which calls of these names fail */
     private TransactedConnection connection(Map<String, String> failures) throws SQLException {
@@ -35,6 +43,13 @@ class TransactedConnectionTest {
                     }
                     if (method.getName().equals("isClosed")) {
                         return closed;
+                    }
+                    if (method.getName().equals("getMetaData")) {
+                        return answering(DatabaseMetaData.class, product);
+                    }
+                    if (method.getName().equals("prepareStatement")) {
+                        calls.add((String) arguments[0]);
+                        return answering(PreparedStatement.class, 0);
                     }
                     calls.add(method.getName());
                     if (failures.containsKey(method.getName())) {
@@ -181,5 +196,15 @@ class TransactedConnectionTest {
         assertThatThrownBy(() -> connection(Map.of("setTransactionIsolation", "0A000")))
                 .isInstanceOf(SQLException.class);
         assertThat(calls).endsWith("close");
+    }
+
+    @Test
+    void postgres_gets_the_isolation_level_in_each_transaction_and_never_for_the_session() throws Exception {
+        product = "PostgreSQL";
+        TransactedConnection connection = connection(Map.of("setTransactionIsolation", "0A000"));
+        connection.transact(c -> calls.add("work"));
+        connection.transact(c -> calls.add("work"));
+        String set = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE";
+        assertThat(calls).containsExactly(set, "work", "commit", set, "work", "commit");
     }
 }
