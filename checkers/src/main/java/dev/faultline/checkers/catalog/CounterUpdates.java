@@ -95,7 +95,7 @@ record CounterUpdates(History history, KeyBy keys) {
 
     /** The number that an update returned, which the parser of call records stores in an extra field. */
     private @Nullable Object returned(Operation call) {
-        return call.isOk() ? history.extra(call.invokedRank(), "returned") : null;
+        return call.isOk() && history.extra(call.invokedRank(), "returned") instanceof Long number ? number : null;
     }
 
     private @Nullable Object amount(Operation call) {
@@ -108,6 +108,10 @@ record CounterUpdates(History history, KeyBy keys) {
     }
 
     private @Nullable Object key(Operation call) {
+        return key(history, keys, call);
+    }
+
+    static @Nullable Object key(History history, KeyBy keys, Operation call) {
         if (keys.equals(KeyBy.VALUE_TUPLE)) {
             return call.argument() instanceof List<?> pair && !pair.isEmpty() ? pair.get(0) : null;
         }

@@ -119,12 +119,14 @@ public final class ModelCheck implements Checker {
     }
 
     private PreparedCheck prepare(History recorded, @Nullable MaelstromWorkload workload) {
-        History history = inLowerCase(recorded);
+        History history = FailedRead.withDeclaredAnswers(inLowerCase(recorded));
         try {
-            return new PreparedCheck(request(history, workload), history, new EmptyReads(options.initialValue()));
+            return new PreparedCheck(
+                    request(history, workload), history, new EmptyReads(options.initialValue()), options.keyBy());
         } catch (IllegalArgumentException e) {
             Verdict unknown = Verdict.unknown(String.valueOf(e.getMessage()));
-            return new PreparedCheck(CheckRequest.of(any -> unknown, UsageHints.NONE), history, new EmptyReads(null));
+            return new PreparedCheck(
+                    CheckRequest.of(any -> unknown, UsageHints.NONE), history, new EmptyReads(null), null);
         }
     }
 

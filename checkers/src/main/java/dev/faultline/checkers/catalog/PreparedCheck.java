@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.internal.EmptyReads;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
+import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.sanity.Substance;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -13,14 +14,17 @@ import dev.faultline.checkers.verdict.Verdict;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link ModelCheck} that is bound to one history. It adds budgets, explanations and hints. */
 public final class PreparedCheck {
     private final CheckRequest request;
     private final History history;
     private final EmptyReads emptyReads;
+    private final @Nullable KeyBy givenKeys;
 
-    PreparedCheck(CheckRequest request, History recorded, EmptyReads emptyReads) {
+    PreparedCheck(CheckRequest request, History recorded, EmptyReads emptyReads, @Nullable KeyBy givenKeys) {
+        this.givenKeys = givenKeys;
         this.emptyReads = emptyReads;
         this.request = request;
         this.history = request.subject(recorded);
@@ -52,9 +56,15 @@ public final class PreparedCheck {
         if (finding.verdict() instanceof Valid && emptyReads.showNothingStored(history.judged())) {
             Verdict unknown = Unknown.Kind.NOTHING_TESTED.because("updates succeeded, but no read returned what another"
                     + " operation wrote, so the history does not show that anything was stored");
-            return new Finding(finding.checker(), unknown, finding.details());
+            finding = new Finding(finding.checker(), unknown, finding.details());
         }
-        return finding;
+        // The answers that the model left out may also explain why a history shows too little.
+        boolean showsTooLittle = finding.verdict() instanceof Unknown unknown
+                && (unknown.kind() == Unknown.Kind.NOTHING_TESTED || unknown.kind() == Unknown.Kind.NO_FINAL_READ);
+        Model<?> model = request.hints().model();
+        return finding.verdict() instanceof Valid || showsTooLittle
+                ? new UnusedAnswers(history, givenKeys).qualify(finding, model != null && model.observesFailures())
+                : finding;
     }
 
     /** Returns an explainer for violations of linearizability, or empty if another guarantee is checked. */

@@ -19,6 +19,8 @@ final class CallRecord {
             "\\b(error|exception|time(d )?-?out|refused|unavailable|unreachable|reset|closed)\\b",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Set<String> DEPEND_ON_PRESENCE = Set.of("add", "remove", "delete");
+
     private final CallFields fields;
     private final @Nullable EtcdCall etcd;
     private final String function;
@@ -295,12 +297,22 @@ final class CallRecord {
             return Map.of();
         }
         boolean counts = function.equals("increment") || function.equals("decrement") || function.equals("add");
-        if (!counts || !(fields.get(Part.RESULT) instanceof Long returned)) {
+        Object returned = counts && fields.get(Part.RESULT) instanceof Long ? fields.get(Part.RESULT) : yesOrNo();
+        if (returned == null) {
             return fields.extra();
         }
         Map<Object, @Nullable Object> extra = new LinkedHashMap<>(fields.extra());
         extra.put(Keyword.of("returned"), returned);
         return extra;
+    }
+
+    /** Whether an update other than a compare-and-set says that it changed the state; null if it only acknowledges. */
+    private @Nullable Boolean yesOrNo() {
+        if (!DEPEND_ON_PRESENCE.contains(function)) {
+            return isRefused() && !swaps() ? Boolean.FALSE : null;
+        }
+        Object result = fields.get(Part.RESULT) == null ? fields.get(Part.FOUND) : fields.get(Part.RESULT);
+        return isAnsweredAbsent() ? Boolean.FALSE : CallWords.flag(result);
     }
 
     /** The names of the ignored fields. */

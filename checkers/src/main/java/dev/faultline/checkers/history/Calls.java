@@ -131,8 +131,11 @@ final class Calls {
         ProcessId process = builder.processes().id(processes.getInt(index));
         String function = call.function();
         Event asks = new Event(-1, EventType.INVOKE, process, function, call.asked(), -1, null, call.extra());
-        Event answers = new Event(-1, EventType.OK, process, function, call.answered(), -1, call.error(), asks.extra());
         Outcome outcome = call.outcome(returned);
+        boolean failedTake =
+                returned && outcome != Outcome.OK && CallWords.isRead(function) && !CallWords.isGet(function);
+        Object error = failedTake && call.error() == null ? call.excuse() : call.error();
+        Event answers = new Event(-1, EventType.OK, process, function, call.answered(), -1, error, asks.extra());
         outcomes.set(index, outcome.ordinal());
         asked.set(index, builder.values().of(asks.value()));
         answered.set(index, builder.values().of(answers.value()));

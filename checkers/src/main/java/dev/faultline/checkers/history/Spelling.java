@@ -96,8 +96,13 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
         return fields.isEmpty() && functions.isEmpty() && statuses.isEmpty();
     }
 
-    /** Whether a read with this error found no value. */
-    boolean meansAbsent(String error) {
+    /** Whether an error is plainly a timeout or a failed connection, and so says nothing about the data. */
+    public static boolean isOutage(String error) {
+        return CallWords.isOutage(error);
+    }
+
+    /** Whether a read or dequeue with this error found no value. */
+    public boolean meansAbsent(String error) {
         return Arrays.stream(fields.getOrDefault(ABSENT, "").split("\\|", -1))
                 .anyMatch(text -> !text.isBlank() && EventCodec.word(error).contains(EventCodec.word(text)));
     }

@@ -104,7 +104,11 @@ public final class WhatHolds implements Checker {
         if (!broken.isEmpty()) {
             return Verdict.invalid(new BrokenPromises(kept, broken, open));
         }
-        return causes.isEmpty() ? Verdict.valid() : Verdict.unknown(String.join("; ", causes));
+        boolean unread = verdicts.values().stream()
+                .anyMatch(
+                        verdict -> verdict instanceof Unknown unknown && unknown.kind() == Unknown.Kind.NO_FINAL_READ);
+        Unknown.Kind kind = unread ? Unknown.Kind.NO_FINAL_READ : Unknown.Kind.OTHER;
+        return causes.isEmpty() ? Verdict.valid() : kind.because(String.join("; ", causes));
     }
 
     private static List<String> named(Map<String, Verdict> verdicts, Predicate<Verdict> which) {

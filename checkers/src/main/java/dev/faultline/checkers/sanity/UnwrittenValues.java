@@ -10,6 +10,7 @@ import dev.faultline.checkers.model.Access;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.model.CasRegisterObserved;
 import dev.faultline.checkers.model.HoldsOneValue;
+import dev.faultline.checkers.model.KeyValueMap;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.Models;
 import dev.faultline.checkers.model.MultiRegister;
@@ -23,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +51,12 @@ final class UnwrittenValues {
         }
         if (!(heldBy(suspect.model()) instanceof HoldsOneValue register)) {
             return suspect.misfit()
-                    .filter(suspect.model()::changesNothing)
-                    .filter(read -> comesFirst(suspect, read))
-                    .map(Operation::value)
-                    .flatMap(found -> initial(suspect, found));
+                    .flatMap(misfit -> otherType(suspect, misfit))
+                    .or(() -> suspect.misfit()
+                            .filter(suspect.model()::changesNothing)
+                            .filter(read -> comesFirst(suspect, read))
+                            .map(Operation::value)
+                            .flatMap(found -> initial(suspect, found)));
         }
         if (!register.isWritten()) {
             return Optional.empty();
@@ -69,7 +74,7 @@ final class UnwrittenValues {
                 .filter(operation -> Objects.equals(put(register, operation.crashed()), found))
                 .toList();
         return failed.isEmpty()
-                ? otherType(register, operations, found)
+                ? otherType(operations.stream().map(operation -> put(register, operation)), found)
                         .or(() -> initial(suspect, found))
                         .or(() -> otherTypes(operations.stream()
                                 .flatMap(operation -> Part.of("", register.access(operation)))
@@ -131,10 +136,20 @@ final class UnwrittenValues {
         return value.matches("[-:.\\w]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
-    private static Optional<Hint> otherType(HoldsOneValue register, List<Operation> operations, Object found) {
-        return operations.stream()
-                .map(operation -> put(register, operation))
-                .filter(Objects::nonNull)
+    /** For stores and collections, whose updates take the values that reads return. */
+    private static Optional<Hint> otherType(Suspect suspect, Operation misfit) {
+        UnaryOperator<Operation> plain = call -> suspect.model() instanceof KeyValueMap ? call.withoutKey() : call;
+        Object found = plain.apply(misfit).value();
+        List<Object> written = suspect.misfitsObject().stream()
+                .filter(call -> !suspect.model().changesNothing(call))
+                .map(plain)
+                .flatMap(call -> Stream.ofNullable(call.argument()))
+                .toList();
+        return found == null || written.contains(found) ? Optional.empty() : otherType(written.stream(), found);
+    }
+
+    private static Optional<Hint> otherType(Stream<?> written, Object found) {
+        return written.filter(Objects::nonNull)
                 .filter(put -> !put.equals(found) && plain(put).equals(plain(found)))
                 .findFirst()
                 .map(put -> alike(found, put));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.cli.internal.console.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ class CheckCommandTest {
         assertThat(ended.out())
                 .singleElement()
                 .asString()
-                .matches("\\Q" + file + "\\E  valid  2 operations  checked in \\d+\\.\\d ms");
+                .matches("\\Q" + file + "\\E  valid  2 operations  2 succeeded  checked in \\d+\\.\\d ms");
         assertThat(ended.code()).isZero();
     }
 
@@ -91,6 +92,7 @@ class CheckCommandTest {
         for (String line : ended.out()) {
             rows.add(new JsonMapper().readTree(line));
         }
+        assertThat(((ObjectNode) rows.get(0)).remove("succeeded").asInt()).isEqualTo(2);
         assertThat(rows).hasSize(2).allSatisfy(row -> {
             assertThat(row.fieldNames())
                     .toIterable()

@@ -42,7 +42,10 @@ class CheckGapsTest {
                 {:process 0, :type :fail, :f :cas, :value [1 2]}
                 {:process 0, :type :invoke, :f :read}
                 {:process 0, :type :ok, :f :read, :value 1}
-                """)).isEqualTo("  not checked: cas (never succeeded)");
+                """))
+                .isEqualTo(
+                        "  not checked: whether compare-and-sets were rightly refused (--model cas-register-observed);"
+                                + " cas (never succeeded)");
     }
 
     @Test

@@ -168,7 +168,7 @@ public final class CheckCommand implements Callable<Integer> {
                         + " holds the end time, and output=reply.data names a nested field. The"
                         + " meanings are client, op, key, value, input, output, expected, new, start, end, status, ok,"
                         + " unknown, found, swapped, committed, aborted, error, ttl, lease, node, type and time.",
-                "absent=TEXT means that a read whose error contains TEXT found no value."
+                "absent=TEXT means that a read or dequeue whose error contains TEXT found no value."
             })
     Map<String, String> fields = new LinkedHashMap<>();
 
@@ -215,7 +215,7 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--json",
             description = {
                 "Prints one JSON object per file, with the fields file, verdict, cause, hint, operations,"
-                        + " parseMillis, checkMillis, peakBytes, algorithm, witness, notChecked, ignoredFields,"
+                        + " succeeded, parseMillis, checkMillis, peakBytes, algorithm, witness, notChecked, ignoredFields,"
                         + " readsLeftOut and commonestReadError.",
                 "For an unreadable file, verdict is \"error\" and the other fields are file, cause, hint,"
                         + " line, column and field."

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history empty if a limit stopped the reading; after a distributed check, only the part with violations
  * @param operations the number of checked operations
+ * @param succeeded how many of them succeeded
  * @param prepared the applied check; null if a limit stopped the reading
  * @param peakBytes the peak heap usage, including garbage
  */
@@ -32,6 +35,7 @@ public record CheckedFile(
         Path file,
         History history,
         long operations,
+        long succeeded,
         @Nullable PreparedCheck prepared,
         Finding finding,
         double parseMillis,
@@ -55,13 +59,31 @@ public record CheckedFile(
             double parseMillis,
             double checkMillis,
             long peakBytes) {
-        this(file, history, operations, prepared, finding, parseMillis, checkMillis, peakBytes, FileRanks.SAME);
+        this(
+                file,
+                history,
+                operations,
+                succeeded(history, finding),
+                prepared,
+                finding,
+                parseMillis,
+                checkMillis,
+                peakBytes,
+                FileRanks.SAME);
+    }
+
+    /** Counts nothing for a check that hit a limit, because counting needs time and memory too. */
+    private static long succeeded(History history, Finding finding) {
+        boolean[] ok = Set.of("known", "memory").contains(finding.checker())
+                ? new boolean[0]
+                : history.columns().ok();
+        return IntStream.range(0, ok.length).filter(op -> ok[op]).count();
     }
 
     /** A copy for an excerpt, which maps its ranks to those of the whole file. */
     CheckedFile ranked(FileRanks inFile) {
         return new CheckedFile(
-                file, history, operations, prepared, finding, parseMillis, checkMillis, peakBytes, inFile);
+                file, history, operations, succeeded, prepared, finding, parseMillis, checkMillis, peakBytes, inFile);
     }
 
     /**
@@ -72,15 +94,25 @@ public record CheckedFile(
     public String line(@Nullable String hint) {
         String cause = cause();
         long tenths = Math.round(10 * (parseMillis + checkMillis)); // String.format would load locale data first
-        return file + "  " + finding.verdict().word() + "  " + operations + " operations  checked in " + tenths / 10
+        return file + "  " + finding.verdict().word() + "  " + operations + " operations  "
+                + (finding.verdict() instanceof Valid ? succeeded + " succeeded  " : "") + "checked in " + tenths / 10
                 + "." + tenths % 10 + " ms" + (cause == null ? "" : "  " + TerminalText.line(cut(cause)))
                 + (hint == null ? "" : "  hint: " + TerminalText.line(hint));
     }
 
     /** A copy with the totals of the whole history, of which this result covers a part. */
-    CheckedFile among(long allOperations, double allParseMillis, double allCheckMillis) {
+    CheckedFile among(long allOperations, long allSucceeded, double allParseMillis, double allCheckMillis) {
         return new CheckedFile(
-                file, history, allOperations, prepared, finding, allParseMillis, allCheckMillis, peakBytes, ranks);
+                file,
+                history,
+                allOperations,
+                allSucceeded,
+                prepared,
+                finding,
+                allParseMillis,
+                allCheckMillis,
+                peakBytes,
+                ranks);
     }
 
     /** Truncates long text, such as a read of a whole set. The JSON output has all of it. */
@@ -133,6 +165,9 @@ public record CheckedFile(
         row.put("cause", cause());
         row.put("hint", hint);
         row.put("operations", operations);
+        if (finding.verdict() instanceof Valid) {
+            row.put("succeeded", succeeded);
+        }
         row.put("parseMillis", parseMillis);
         row.put("checkMillis", checkMillis);
         row.put("peakBytes", peakBytes);

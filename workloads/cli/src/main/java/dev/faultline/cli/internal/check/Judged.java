@@ -32,6 +32,7 @@ record Judged(
         List<String> gaps,
         List<String> ignoredFields,
         long operations,
+        long succeeded,
         double parseMillis,
         double checkMillis,
         long peakBytes)
@@ -48,7 +49,7 @@ record Judged(
     }
 
     static Judged malformed(String cause) {
-        return new Judged(Kind.MALFORMED, cause, Set.of(), "", "", List.of(), List.of(), 0, 0, 0, 0);
+        return new Judged(Kind.MALFORMED, cause, Set.of(), "", "", List.of(), List.of(), 0, 0, 0, 0, 0);
     }
 
     /** @param refusable whether the answer of an ok operation could have been wrong */
@@ -69,6 +70,7 @@ record Judged(
                 checked.gaps(),
                 checked.history().origin().ignoredFields(),
                 checked.operations(),
+                checked.succeeded(),
                 checked.parseMillis(),
                 checked.checkMillis(),
                 checked.peakBytes());

@@ -96,6 +96,7 @@ final class SpreadCheck {
                 : decided(file, split, groups);
         return told.among(
                 split.operations(),
+                groups.stream().mapToLong(Judged::succeeded).sum(),
                 groups.stream().mapToDouble(Judged::parseMillis).sum(),
                 groups.stream().mapToDouble(Judged::checkMillis).sum());
     }
