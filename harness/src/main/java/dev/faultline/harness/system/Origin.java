@@ -1,6 +1,7 @@
 package dev.faultline.harness.system;
 
 import dev.faultline.harness.store.RecordedVariables;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,16 +12,23 @@ import java.util.Map;
  * @param variables the environment variables that the description depends on
  * @param monitoring the description's defaults for a test's monitoring
  * @param files the texts of further files that are stored with each run, by name
+ * @param auxiliaries the services that run beside the nodes and get no faults, except for setup steps
  */
 public record Origin(
-        String word, String text, RecordedVariables variables, Monitoring monitoring, Map<String, String> files) {
+        String word,
+        String text,
+        RecordedVariables variables,
+        Monitoring monitoring,
+        Map<String, String> files,
+        List<String> auxiliaries) {
     public Origin {
         files = Map.copyOf(files);
+        auxiliaries = List.copyOf(auxiliaries);
     }
 
-    /** A description without further files. */
+    /** A description without further files or auxiliary services. */
     public Origin(String word, String text, RecordedVariables variables, Monitoring monitoring) {
-        this(word, text, variables, monitoring, Map.of());
+        this(word, text, variables, monitoring, Map.of(), List.of());
     }
 
     /** A description without monitoring. */

@@ -2,11 +2,15 @@ package dev.faultline.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.ExecCreateCmd;
+import dev.faultline.compose.internal.Program;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A container of a service that is not a node.
@@ -40,5 +44,10 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
     public void fill(DockerClient client, String container) {
         service.mounts().fill(client, container);
         certificates.ifPresent(issued -> issued.fill(client, container, this));
+    }
+
+    @Override
+    public List<UnaryOperator<ExecCreateCmd>> postStart() {
+        return Program.postStart(service.at());
     }
 }

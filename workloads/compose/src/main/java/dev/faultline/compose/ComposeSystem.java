@@ -2,7 +2,9 @@ package dev.faultline.compose;
 
 import dev.faultline.clients.internal.PortClients;
 import dev.faultline.compose.internal.BackupSetting;
+import dev.faultline.compose.internal.Dependency;
 import dev.faultline.compose.internal.MonitoringSetting;
+import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.client.TakesOperations;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The system under test that a Compose file and its {@code x-faultline} section describe. */
 public final class ComposeSystem {
@@ -128,10 +131,29 @@ public final class ComposeSystem {
                         PlainYaml.of(secrets.masked()),
                         variables,
                         MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
-                        PortableFile.of(file, sources, secrets, variables).asFile()));
+                        PortableFile.of(file, sources, secrets, variables).asFile(),
+                        auxiliaries(file, settings)));
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(systems.build(), file.missing());
+    }
+
+    /** The services that are neither nodes nor setup steps. */
+    static List<String> auxiliaries(ComposeFile file, FaultlineSection settings) {
+        List<String> steps = Stream.concat(
+                        settings.once().stream()
+                                .flatMap(once -> once.service().stream())
+                                .map(Service::name),
+                        file.services().values().stream()
+                                .flatMap(service -> service.needs().stream())
+                                .filter(need -> need.condition().equals(Dependency.COMPLETED))
+                                .map(Dependency::service))
+                .toList();
+        return file.services().values().stream()
+                .filter(service -> service.replicas() > 0 && !settings.nodes().contains(service))
+                .map(Service::name)
+                .filter(name -> !steps.contains(name))
+                .toList();
     }
 
     private static Placement placement(

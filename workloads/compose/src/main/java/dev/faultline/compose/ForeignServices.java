@@ -19,6 +19,8 @@ import dev.faultline.harness.image.Once;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.system.Monitoring;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.Origin;
 import java.time.Duration;
@@ -189,7 +191,13 @@ public final class ForeignServices {
                 .options(Stream.concat(settings.options().stream(), Stream.of(options))
                         .toArray(Option[]::new))
                 .nodes(new NodeRange(count, count, count))
-                .origin(new Origin(word, PlainYaml.of(secrets.masked())));
+                .origin(new Origin(
+                        word,
+                        PlainYaml.of(secrets.masked()),
+                        RecordedVariables.NONE,
+                        Monitoring.NONE,
+                        Map.of(),
+                        ComposeSystem.auxiliaries(file, settings)));
         return settings.once().isEmpty() ? systems : systems.once(steps());
     }
 

@@ -2,11 +2,15 @@ package dev.faultline.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.ExecCreateCmd;
+import dev.faultline.compose.internal.Program;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guest;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The container that runs a service on a node. */
 record ServiceGuest(Service service, Node node, Optional<Certificates> certificates) implements Guest {
@@ -25,5 +29,10 @@ record ServiceGuest(Service service, Node node, Optional<Certificates> certifica
     public void fill(DockerClient client, String container) {
         service.mounts().fill(client, container);
         certificates.ifPresent(issued -> issued.fill(client, container, node));
+    }
+
+    @Override
+    public List<UnaryOperator<ExecCreateCmd>> postStart() {
+        return Program.postStart(service.at());
     }
 }

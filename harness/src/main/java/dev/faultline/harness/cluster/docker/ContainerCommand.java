@@ -2,6 +2,7 @@ package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.ExecCreateCmd;
 import com.github.dockerjava.api.command.InspectExecResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Frame;
@@ -17,24 +18,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** Runs a command in a container of a user's image, with that container's files, environment and user. */
 final class ContainerCommand {
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final int TIMED_OUT = 124;
+    private static final Duration POST_START_MAX = Duration.ofMinutes(5);
     private static final long PACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private ContainerCommand() {}
 
     /** After a timeout the exit code is 124 and the command keeps running, because Docker has no API to stop it. */
     static Shell.Result run(DockerClient client, String container, Duration timeout, List<String> command) {
+        return run(
+                client,
+                client.execCreateCmd(container).withCmd(command.toArray(String[]::new)),
+                timeout,
+                command.get(0));
+    }
+
+    /** Runs the commands that follow the first start of a service, and throws if one fails. */
+    static void postStart(
+            DockerClient client, String container, String service, List<UnaryOperator<ExecCreateCmd>> hooks) {
+        for (int i = 0; i < hooks.size(); i++) {
+            String name = "post_start command " + (i + 1) + " of " + service;
+            Shell.Result result =
+                    run(client, hooks.get(i).apply(client.execCreateCmd(container)), POST_START_MAX, name);
+            if (!result.ok()) {
+                throw new ProviderException(name + " " + result.summary(POST_START_MAX), null);
+            }
+        }
+    }
+
+    private static Shell.Result run(DockerClient client, ExecCreateCmd command, Duration timeout, String name) {
         try (Output output = new Output()) {
-            String id = client.execCreateCmd(container)
-                    .withCmd(command.toArray(String[]::new))
-                    .withAttachStdout(true)
-                    .withAttachStderr(true)
-                    .exec()
-                    .getId();
+            String id =
+                    command.withAttachStdout(true).withAttachStderr(true).exec().getId();
             client.execStartCmd(id).exec(output);
             boolean ended = awaitEnd(client, id, output, timeout);
             Long exit = client.inspectExecCmd(id).exec().getExitCodeLong();
@@ -42,10 +62,10 @@ final class ContainerCommand {
                     ended && exit != null ? exit.intValue() : TIMED_OUT, text(output.out), text(output.err));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProviderException("interrupted while " + command.get(0) + " ran", e);
+            throw new ProviderException("interrupted while " + name + " ran", e);
         } catch (DockerException | IOException e) {
             String why = e instanceof DockerException refusal ? EngineWords.of(refusal) : String.valueOf(e);
-            throw new ProviderException(command.get(0) + " does not run: " + why, e);
+            throw new ProviderException(name + " does not run: " + why, e);
         }
     }
 

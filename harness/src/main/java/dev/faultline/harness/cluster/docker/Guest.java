@@ -2,8 +2,11 @@ package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.ExecCreateCmd;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** An unmodified container image to run on nodes. */
 public interface Guest {
@@ -16,4 +19,9 @@ public interface Guest {
 
     /** Copies files into the container after it is created and before it starts. */
     default void fill(DockerClient client, String container) {}
+
+    /** The commands to run in the container after its first start. Each must exit with code 0. */
+    default List<UnaryOperator<ExecCreateCmd>> postStart() {
+        return List.of();
+    }
 }

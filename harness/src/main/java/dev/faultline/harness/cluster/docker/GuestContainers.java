@@ -51,6 +51,7 @@ final class GuestContainers {
      *
      * @param disk its fault-injecting disk, if it has one
      * @param filled whether the image's initial data has been copied to that disk
+     * @param started whether it has been started before
      * @param check its health check, if it has one
      * @param policy the declared restart policy, which is withheld from Docker
      */
@@ -58,6 +59,7 @@ final class GuestContainers {
             String id,
             Optional<GuestDisk> disk,
             AtomicBoolean filled,
+            AtomicBoolean started,
             Optional<GuestCheck> check,
             Optional<RestartPolicy> policy) {}
 
@@ -89,6 +91,9 @@ final class GuestContainers {
             client.startContainerCmd(container.id()).exec();
             Optional.ofNullable(followed.get(node.name())).ifPresent(log -> log.restarted(container.id()));
             container.disk().ifPresent(disk -> put(disk, node, container));
+            if (!container.started().getAndSet(true)) {
+                ContainerCommand.postStart(client, container.id(), node.toString(), guest.postStart());
+            }
         } catch (DockerException e) {
             throw new ProviderException(guest.image() + " does not start on " + node + ": " + EngineWords.of(e), e);
         }
@@ -236,6 +241,6 @@ final class GuestContainers {
                         id,
                         terms.data().orElse(""))
                 .orThrow();
-        return new Made(id, disk, new AtomicBoolean(), check, policy);
+        return new Made(id, disk, new AtomicBoolean(), new AtomicBoolean(), check, policy);
     }
 }

@@ -68,6 +68,7 @@ final class NeighbourContainers {
             Made container = make(neighbour, cluster, ports);
             made.put(neighbour.name(), container);
             client.startContainerCmd(container.id()).exec();
+            ContainerCommand.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
         } catch (DockerException e) {
             throw new ProviderException(neighbour.name() + " does not start: " + EngineWords.of(e), e);
         }

@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Reads the privileges and security options of a container. */
 final class Privileges {
     static final List<String> KEYS =
-            List.of("cap_add", "cap_drop", "privileged", "read_only", "security_opt", "group_add", "devices");
+            List.of("cap_add", "cap_drop", "privileged", "read_only", "security_opt", "group_add", "devices", "ipc");
+
+    private static final long HOST_SHM_BYTES = 2L << 30;
 
     private Privileges() {}
 
@@ -39,7 +42,25 @@ final class Privileges {
             List<Device> all = devices.items().stream().map(Privileges::device).toList();
             traits.add((command, host, cluster) -> host.withDevices(all));
         });
+        service.get("ipc")
+                .filter(mode -> !mode.text().contains(":"))
+                .map(Privileges::ipc)
+                .ifPresent(traits::add);
         return ContainerSetting.all(traits);
+    }
+
+    /**
+     * Memory in the host's namespace would outlive a kill and the run. Services use {@code host} for its large {@code /dev/shm},
+     * so they get a large one of their own.
+     */
+    private static ContainerSetting ipc(Setting mode) {
+        return switch (mode.text()) {
+            case "host" ->
+                (command, host, cluster) ->
+                        host.withShmSize(Objects.requireNonNullElse(host.getShmSize(), HOST_SHM_BYTES));
+            case "", "none", "private", "shareable" -> (command, host, cluster) -> host.withIpcMode(mode.text());
+            default -> throw mode.wrong("must be private, shareable, none or host, not \"" + mode.text() + "\"");
+        };
     }
 
     /** Docker takes a seccomp profile itself, not the name of its file. */

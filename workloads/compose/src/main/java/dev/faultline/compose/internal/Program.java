@@ -1,5 +1,6 @@
 package dev.faultline.compose.internal;
 
+import com.github.dockerjava.api.command.ExecCreateCmd;
 import com.github.dockerjava.api.model.RestartPolicy;
 import dev.faultline.compose.yaml.Setting;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Reads the settings of a container's process, such as its command, user and restart policy. */
 public final class Program {
@@ -23,7 +25,8 @@ public final class Program {
             "label_file",
             "platform",
             "restart",
-            "runtime");
+            "runtime",
+            "post_start");
 
     private Program() {}
 
@@ -54,6 +57,7 @@ public final class Program {
         service.get("tty", Setting::yes).ifPresent(tty -> traits.add((command, host, cluster) -> command.withTty(tty)));
         service.get("stdin_open", Setting::yes)
                 .ifPresent(open -> traits.add((command, host, cluster) -> command.withStdinOpen(open)));
+        postStart(service); // This rejects a wrong hook before any container starts.
         Map<String, String> labels = labels(service);
         if (!labels.isEmpty()) {
             traits.add((command, host, cluster) -> command.withLabels(labels));
@@ -98,6 +102,32 @@ public final class Program {
             default ->
                 throw source.wrong("must be no, always, unless-stopped or on-failure, not \"" + source.text() + "\"");
         };
+    }
+
+    /** The commands under {@code post_start}. */
+    public static List<UnaryOperator<ExecCreateCmd>> postStart(Setting service) {
+        return service.get("post_start", Setting::items).orElse(List.of()).stream()
+                .map(Program::hook)
+                .toList();
+    }
+
+    private static UnaryOperator<ExecCreateCmd> hook(Setting hook) {
+        hook.allow(List.of("command", "user", "privileged", "working_dir", "environment"));
+        String[] words = ShellWords.of(hook.need("command")).toArray(String[]::new);
+        if (words.length == 0) {
+            throw hook.wrong("command must not be empty");
+        }
+        String user = hook.get("user", Setting::text).orElse("");
+        String folder = hook.get("working_dir", Setting::text).orElse("");
+        boolean privileged = hook.get("privileged", Setting::yes).orElse(false);
+        List<String> variables = Environment.variables(hook).entrySet().stream()
+                .map(variable -> variable.getKey() + "=" + variable.getValue())
+                .toList();
+        return exec -> exec.withCmd(words)
+                .withUser(user)
+                .withWorkingDir(folder)
+                .withPrivileged(privileged)
+                .withEnv(variables);
     }
 
     /** {@code NAME: value} or {@code - NAME=value}. */

@@ -21,11 +21,9 @@ final class ServiceKeys {
             Map.entry("uts", PROCESSES),
             Map.entry("cgroup", PROCESSES),
             Map.entry("cgroup_parent", PROCESSES),
-            Map.entry("ipc", PROCESSES),
             Map.entry("external_links", "a run can reach only its own services"),
             Map.entry("volumes_from", "list the other service's volumes under volumes instead"),
             Map.entry("pre_start", HOOKS),
-            Map.entry("post_start", HOOKS),
             Map.entry("pre_stop", HOOKS),
             Map.entry("provider", "Faultline tests only containers"),
             Map.entry("models", "Faultline tests only containers"),
@@ -77,7 +75,10 @@ final class ServiceKeys {
     /** Rejects unsupported and unknown keys, with their names and lines. */
     static void check(Setting service) {
         for (Setting setting : service.entries()) {
-            String reason = REFUSED.get(setting.name());
+            boolean joinsIpc = setting.name().equals("ipc")
+                    && !setting.isEmpty()
+                    && setting.text().contains(":");
+            String reason = joinsIpc ? PROCESSES : REFUSED.get(setting.name());
             if (reason != null) {
                 setting.blocksRun("is not supported: " + reason + "; if " + service.name()
                         + " is a tool that the test does not need, leave it out by adding profiles: [tools] to it");

@@ -30,6 +30,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
@@ -159,6 +160,10 @@ public final class LoadStage {
     }
 
     private void store(Origin origin) {
+        if (!origin.auxiliaries().isEmpty()) {
+            SkippedChecks.add(
+                    run.folder, "faults on " + String.join(", ", origin.auxiliaries()) + " (not listed under nodes)");
+        }
         TextFiles.write(run.folder.system(), origin.text());
         origin.files().forEach((name, text) -> TextFiles.write(run.folder.path().resolve(name), text));
     }

@@ -111,7 +111,7 @@ public final class InitCommand implements Callable<Integer> {
         if (manifests) {
             if (check) {
                 throw new IllegalArgumentException(
-                        "--check: applies only to a Compose file; check manifests with run --dry-run");
+                        "--check: applies only to a Compose file; for manifests, use --observe --context NAME");
             }
             return observe ? kubernetes.observe(file, paths, classPath) : kubernetes.guess(file);
         }

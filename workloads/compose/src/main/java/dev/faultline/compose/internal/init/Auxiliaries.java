@@ -4,22 +4,27 @@ import dev.faultline.compose.internal.Dependency;
 import dev.faultline.compose.internal.Program;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Recognizes the services that are not part of the system under test: consoles, monitoring and setup steps. */
 record Auxiliaries(List<Clues> services, List<Product> products) {
-    private static final Pattern TOOL = Pattern.compile("(?<![a-z])(?:"
-            + "mc|init|setup|certs?|creator|binlog|vision|loki|tempo|otel|k6|wrk|npm|composer|artisan"
-            + "|kcat|cmak|pmm|apm)(?![a-z])"
+    /** Published tools. Nothing but its image tells a console from an application, since both use the database. */
+    private static final Pattern KNOWN_TOOL = Pattern.compile("(?<![a-z])(?:"
+            + "mc|loki|tempo|otel|k6|wrk|npm|composer|artisan|kcat|cmak|pmm|apm)(?![a-z])"
             + "|exporter|commander|insight|nats-box|pgadmin|mongo-?express|myadmin|adminer|kibana|grafana|kafkacat"
-            + "|prometheus|pushgateway|alertmanager|cadvisor|promtail|logstash|beat|fluent|jaeger|zipkin|dashboard"
-            + "|kouncil|kafdrop|akhq|debezium|ksql|migrat|sidekick|toxiproxy|portainer|mail(?:hog|pit|dev|catcher)"
+            + "|prometheus|pushgateway|alertmanager|cadvisor|promtail|logstash|beat|fluent|jaeger|zipkin"
+            + "|kouncil|kafdrop|akhq|ksql|sidekick|toxiproxy|portainer|mail(?:hog|pit|dev|catcher)"
             + "|certbot|letsencrypt|cerebro|barman|pgbadger|backrest|pgweb|navigator|control-center|conduktor|kowl"
-            + "|locust|gatling|jmeter|bench|flyway|liquibase|telegraf|watchtower|watchdog|visualizer|registrator|reaper"
-            + "|surveyor|tabix|dozzle|flower|swagger|initiali[sz]|initiat|keepalived|elasticvue|elastic-?hq"
-            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|sonarqube|jenkins|rebrow|preload|terraform|adapter");
+            + "|locust|gatling|jmeter|flyway|liquibase|telegraf|watchtower|visualizer|registrator|reaper"
+            + "|surveyor|tabix|dozzle|flower|swagger|keepalived|elasticvue|elastic-?hq"
+            + "|konga|cloudflared|ngrok|mailslurper|smtp4dev|jenkins|rebrow|terraform");
+
+    private static final Pattern TOOL =
+            Pattern.compile(KNOWN_TOOL + "|(?<![a-z])(?:init|setup|certs?|creator|binlog|vision)(?![a-z])"
+                    + "|dashboard|debezium|migrat|bench|watchdog|initiali[sz]|initiat|sonarqube|preload|adapter");
 
     /** These words also occur in the names of applications and nodes. */
     private static final Pattern LIKELY_TOOL = Pattern.compile(
@@ -77,6 +82,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         boolean served =
                 services.stream().anyMatch(other -> !other.equals(service) && Routes.forwardsTo(other, service));
         return !served
+                && !isApplication(service)
                 && ((isLikelyTool(service) && !isServer(service))
                         || isScript(service)
                         || isChore(service)
@@ -96,21 +102,67 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         return !targets.isEmpty() && targets.stream().allMatch(this::isTool);
     }
 
-    /** SonarQube or a dashboard is the application if all else is a tool, a balancer or a single server. */
     private boolean isTool(Clues service) {
-        List<Clues> rest = services.stream().filter(one -> !isCalled(one, TOOL)).toList();
-        Stream<Product> known = rest.stream().flatMap(one -> Product.of(one, products).stream());
-        boolean wanted = service.isBuilt() || rest.stream().anyMatch(one -> Routes.forwardsTo(one, service));
-        boolean application = service.name().matches(".*(?:sonarqube" + (wanted ? "|grafana|dashboard).*" : ").*"))
-                && rest.stream().anyMatch(service::refersTo)
-                && known.filter(product -> !product.isApplication()).distinct().count() == rest.size();
-        return isCalled(service, TOOL) && !application;
+        return isCalled(service, TOOL) && !isApplication(service);
     }
 
-    /** A front end runs in the browser, so it neither needs the other services nor shows their outages. */
+    /** Whatever its name says, a service is the application if clients can reach it, it uses a store, and no other does. */
+    private boolean isApplication(Clues service) {
+        List<Clues> stores = storesOf(service);
+        if (stores.isEmpty() || store(service).isPresent()) {
+            return false;
+        }
+        List<Clues> rest = services.stream()
+                .filter(one -> !one.equals(service) && !isCalled(one, TOOL) && !isCalled(one, LIKELY_TOOL))
+                .toList();
+        boolean served = rest.stream().anyMatch(one -> Routes.forwardsTo(one, service));
+        boolean cluster = stores.stream()
+                .anyMatch(one -> one.service().replicas() > 1
+                        || rest.stream()
+                                .anyMatch(other ->
+                                        !other.equals(one) && other.image().equals(one.image())));
+        boolean console = (KNOWN_TOOL.matcher(service.image()).find() && !served && !service.isBuilt())
+                || isMadeFor(service, stores)
+                || (cluster && isCalled(service, KNOWN_TOOL));
+        return (served || !service.service().ports().isEmpty())
+                && !console
+                && rest.stream()
+                        .filter(one -> Product.of(one, products)
+                                .map(Product::isApplication)
+                                .orElse(true))
+                        .noneMatch(
+                                one -> !one.ports().isEmpty() || !storesOf(one).isEmpty());
+    }
+
+    private List<Clues> storesOf(Clues service) {
+        return services.stream()
+                .filter(other -> service.refersTo(other) && store(other).isPresent())
+                .toList();
+    }
+
+    private Optional<Product> store(Clues service) {
+        return Product.of(service, products).filter(product -> !product.isApplication() && !product.isBalancer());
+    }
+
+    /** Whether it uses only one product, with what that calls, and comes from that product's publisher. */
+    private boolean isMadeFor(Clues service, List<Clues> stores) {
+        return stores.stream()
+                .filter(one -> !one.publisher().isEmpty() && one.publisher().equals(service.publisher()))
+                .flatMap(one -> store(one).stream())
+                .anyMatch(product -> stores.stream()
+                        .flatMap(one -> store(one).stream())
+                        .allMatch(other ->
+                                other.equals(product) || product.words("calls").contains(other.word())));
+    }
+
+    /**
+     * A front end runs in the browser, so it neither needs the other services nor shows their outages. It may forward to
+     * an API and a login, but a service with more internal addresses is a server, and so is the only way in.
+     */
     static boolean isFrontEnd(Clues service) {
         return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find()
                 && !service.says(SERVER_SIDE)
+                && service.addressed() <= (service.isOnlyPublished() ? 0 : 2)
                 && (!Product.isRuntime(service.image()) || service.image().matches("node|bun|deno"));
     }
 
@@ -165,19 +217,18 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
         String name = name(service);
         boolean part =
                 PART_OF_SYSTEM.matcher(name).find() && !name.matches(".*(?:test|ui|client|docs|sentinel\\W?\\d*)");
-        boolean needed = !service.ports().isEmpty()
-                && !isFrontEnd(service)
+        boolean hasPort = !service.ports().isEmpty();
+        boolean used = services.stream()
+                .filter(user -> !isCalled(user, TOOL) && !isCalled(user, LIKELY_TOOL))
+                .filter(user ->
+                        (hasPort && Product.isOwnProgram(user) && user.waitsFor(service)) || user.hasAddressOf(service))
+                .anyMatch(user -> store(user).isEmpty());
+        boolean needed = !isFrontEnd(service)
                 && !name.contains("sentinel")
-                && ((service.isBuilt() && name.matches(".*(?:manager|rest).*"))
-                        || (service.isBuilt()
-                                && name.matches(".*(?:test|base).*")
-                                && !service.service().ports().isEmpty())
-                        || FRONT_END.matcher(name).find()
-                        || services.stream()
-                                .filter(user -> Product.isOwnProgram(user)
-                                        && !isCalled(user, TOOL)
-                                        && !isCalled(user, LIKELY_TOOL))
-                                .anyMatch(user -> user.refersTo(service)));
+                && (used
+                        || (hasPort
+                                && ((service.isBuilt() && store(service).isEmpty())
+                                        || FRONT_END.matcher(name).find())));
         return isCalled(service, LIKELY_TOOL) && !part && !needed;
     }
 
@@ -217,12 +268,13 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && !service.says(SERVER);
     }
 
-    /** It starts before or after a service, and its image is named after that service's image, as {@code kafka-map} is. */
+    /** It starts before or after a store, and its image is named after that store's image, as {@code kafka-map} is. */
     private boolean isAddOn(Clues service) {
         return !service.isBuilt()
                 && products.stream().noneMatch(product -> product.isImage(service.image()))
                 && services.stream()
                         .filter(other -> (service.waitsFor(other) || (other.waitsFor(service) && !other.isBuilt()))
+                                && store(other).isPresent()
                                 && !other.image().isEmpty()
                                 && !isScript(other))
                         .anyMatch(

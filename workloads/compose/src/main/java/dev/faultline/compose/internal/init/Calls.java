@@ -29,7 +29,12 @@ record Calls(List<Tier> all, List<Clues> services) {
         List<Tier> applications = all.stream().filter(Tier::isApplication).toList();
         balancers.forEach(balancer -> linkByAddress(balancer, outer));
         balancers.stream()
-                .filter(balancer -> balancer.calls.isEmpty())
+                // A web server may have the addresses of stores only because it shares the variables of its
+                // application.
+                .filter(balancer -> balancer.calls.isEmpty()
+                        || (!Routes.forwards(balancer.first())
+                                && balancer.speaksOnlyHttp()
+                                && balancer.calls.stream().allMatch(Tier::mayBeStore)))
                 .forEach(balancer -> linkByOrder(balancer, outer));
         List<Tier> callers =
                 applications.stream().filter(tier -> !tier.isRegistry()).toList();

@@ -37,6 +37,8 @@ final class Clues {
     /** Grouping asks about each pair of services many times. */
     private final Map<Clues, Boolean> addressed = new HashMap<>();
 
+    private List<Clues> all = List.of();
+
     private final Service service;
     private final Setting builder;
     private final String fullImage;
@@ -103,9 +105,11 @@ final class Clues {
     }
 
     static List<Clues> of(Collection<Service> services, Setting top) {
-        return services.stream()
+        List<Clues> all = services.stream()
                 .map(service -> new Clues(service, services, top))
                 .toList();
+        all.forEach(one -> one.all = all);
+        return all;
     }
 
     /** Fills in the variables as a shell or a template in the container would. */
@@ -242,6 +246,35 @@ final class Clues {
     /** The same with its publisher and its tag. */
     String fullImage() {
         return fullImage;
+    }
+
+    /** The part of its image's name before the last; may be empty. */
+    String publisher() {
+        return fullImage.replaceFirst("[^/]*$", "");
+    }
+
+    /** The number of services, apart from replicas, whose addresses it has. */
+    long addressed() {
+        return all.stream()
+                .filter(this::hasAddressOf)
+                .map(Clues::stem)
+                .distinct()
+                .count();
+    }
+
+    boolean isOnlyPublished() {
+        return all.stream().allMatch(one -> one.service.at().get("ports").isPresent() == equals(one));
+    }
+
+    /** Whether other machines can reach it: it publishes a port under a fixed number, and not only on loopback. */
+    boolean isPublic() {
+        return service.at().get("ports").stream()
+                .flatMap(ports -> ports.items().stream())
+                .map(port -> port.isText()
+                        ? port.text()
+                        : port.get("host_ip", Setting::text).orElse("") + ":"
+                                + port.get("published", Setting::text).orElse("") + ":0")
+                .anyMatch(port -> port.matches("(?!127\\.|\\[?::1\\b).*\\d:[\\d-]+(?:/tcp)?"));
     }
 
     /** What tells its program from others with the same base image: its directory, Dockerfile and image, or its mounts. */

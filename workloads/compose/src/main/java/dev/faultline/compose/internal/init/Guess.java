@@ -1,10 +1,12 @@
 package dev.faultline.compose.internal.init;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,12 +24,17 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
 
     /** @param everyTier whether the tiers that the entry does not seem to need get faults too */
     static Guess of(List<Clues> services, boolean everyTier) {
+        return of(services, everyTier, any -> false);
+    }
+
+    /** @param kept the services that count as part of the system even if they look like tools */
+    private static Guess of(List<Clues> services, boolean everyTier, Predicate<Clues> kept) {
         List<Clues> running =
                 services.stream().filter(one -> one.service().replicas() > 0).toList();
         List<Product> products = Product.onClassPath();
         Auxiliaries auxiliaries = new Auxiliaries(services, products);
         List<Clues> lasting = running.stream()
-                .filter(service -> !auxiliaries.contains(service))
+                .filter(service -> kept.test(service) || !auxiliaries.contains(service))
                 .toList();
         List<Tier> all = Grouping.tiers(
                 !lasting.isEmpty() ? lasting : running.isEmpty() ? services : running, services, products);
@@ -38,6 +45,8 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                         .thenComparing(
                                 tier -> Tier.containers(tier.reach()) - (tier.isBalancer() ? tier.containers() - 1 : 0))
                         .thenComparing(tier -> !tier.first().service().ports().isEmpty())
+                        .thenComparing(
+                                tier -> tier.isApplication() && tier.first().isPublic())
                         .thenComparing(tier -> -tier.product.map(Product::rank).orElse(Integer.MAX_VALUE)))
                 .orElseThrow();
         Set<Tier> chosen = new LinkedHashSet<>(entry.reach());
@@ -65,20 +74,32 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     private static boolean isFront(Tier tier, List<Tier> all) {
         return (tier.isGateway() || tier.isBalancer())
                 && tier.calls.stream().anyMatch(Tier::isApplication)
-                && all.stream().noneMatch(caller -> !caller.isStatic() && caller.calls.contains(tier));
+                && all.stream()
+                        .noneMatch(
+                                caller -> !caller.isStatic() && caller.calls.contains(tier) && !isBehind(caller, tier));
     }
 
-    /** Whether it is the user's own code, although requests from the entry do not reach it. */
+    /** Whether the file offers the other tier to clients, but not this application, which may be a worker or a load generator. */
+    private static boolean isBehind(Tier tier, Tier other) {
+        return tier.isApplication()
+                && !tier.isGateway()
+                && !tier.first().isPublic()
+                && (other.first().isPublic()
+                        || (tier.first().service().ports().isEmpty()
+                                && !other.first().service().ports().isEmpty()));
+    }
+
+    /** Whether it belongs to the application, although requests from the entry do not reach it. */
     private static boolean isWorker(Tier tier, Set<Tier> chosen) {
         return tier.isApplication()
                 && !tier.isStatic()
                 && (tier.first().isBuilt()
-                        || tier.name().matches(".*(?:worker|service).*")
+                        || tier.calls.stream().anyMatch(chosen::contains)
                         || chosen.stream().anyMatch(other -> isSameProject(other, tier)));
     }
 
     private static boolean isSameProject(Tier one, Tier other) {
-        String publisher = one.first().fullImage().replaceFirst("[^/]*$", "");
+        String publisher = one.first().publisher();
         return one.first().image().equals(other.first().image())
                 || (one.isApplication()
                         && !publisher.isEmpty()
@@ -98,13 +119,15 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 && tier.reach().stream().anyMatch(called -> called.isStore() && called.containers() > 1);
         boolean hasBackEnd =
                 tier.isStatic() && all.stream().anyMatch(other -> other.isApplication() && !other.isStatic());
-        boolean hidden = !tier.isGateway()
-                && tier.first().service().ports().isEmpty()
-                && tier.calls.stream()
-                        .anyMatch(called -> called.isApplication()
-                                && !called.isRegistry()
-                                && isSameProject(called, tier)
-                                && !called.first().service().ports().isEmpty());
+        boolean hidden = all.stream()
+                .filter(other -> tier.calls.contains(other)
+                        ? tier.first().service().ports().isEmpty()
+                        : !Collections.disjoint(tier.calls, other.calls))
+                .anyMatch(other -> other.isApplication()
+                        && !other.isRegistry()
+                        && !other.isStatic()
+                        && isSameProject(other, tier)
+                        && isBehind(tier, other));
         return !console
                 && !hidden
                 && !hasBackEnd
@@ -120,6 +143,24 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                         && tier.isPublished()
                         && !behind(tier).mayBeStore())
                 .findFirst();
+    }
+
+    /** The guess for a user who has named a path, and so has an application, even if it looks like a console. */
+    Optional<Guess> forRequests() {
+        if (!served().isStore()) {
+            return Optional.of(this);
+        }
+        return webEntry().map(this::enteredAt).or(() -> {
+            Guess wide = of(
+                    services,
+                    true,
+                    one -> !one.ports().isEmpty() && services.stream().anyMatch(one::refersTo));
+            return Calls.uncalled(wide.tiers).stream()
+                    .filter(tier ->
+                            !wide.behind(tier).isStore() && wide.port(tier).isPresent())
+                    .findFirst()
+                    .map(wide::enteredAt);
+        });
     }
 
     Guess enteredAt(Tier entry) {

@@ -9,6 +9,7 @@ import dev.faultline.harness.fault.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,10 +55,16 @@ public final class Observer {
         });
         Guess guessed = Guess.of(Clues.of(services, top), true);
         // A console calls its store directly.
-        this.guess = guessed.webEntry()
-                .filter(web -> !paths.isEmpty() || web.calls.stream().anyMatch(Tier::isApplication))
-                .map(guessed::enteredAt)
-                .orElse(guessed);
+        this.guess = paths.isEmpty()
+                ? guessed.webEntry()
+                        .filter(web -> web.calls.stream().anyMatch(Tier::isApplication))
+                        .map(guessed::enteredAt)
+                        .orElse(guessed)
+                : guessed.forRequests()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "--path: needs a web application that declares a port, but init found only the store "
+                                        + guessed.served().name()
+                                        + "; declare the application's port, or leave out --path"));
         this.credentials = Credentials.of(guess, written, source);
         this.given = paths;
         this.seen = new Observation(guess);
@@ -128,6 +135,12 @@ public final class Observer {
             if (!guess.served().isStore()) {
                 seen.regroup();
                 List<Get> answering = answering(stack);
+                given.stream()
+                        .filter(path ->
+                                answering.stream().noneMatch(get -> get.path().equals(path)))
+                        .forEach(path -> progress.accept(
+                                "--path " + path + " is not used, because no entry answered its GET with a success"));
+                answering.sort(Comparator.comparing(get -> !given.contains(get.path())));
                 experiment(
                         stack,
                         answering.stream()
@@ -224,12 +237,13 @@ public final class Observer {
         // An application behind a gateway may publish its port too.
         List<Get> outer = answering.stream()
                 .filter(get -> answering.stream()
+                        .filter(other -> !given.contains(get.path()) || given.contains(other.path()))
                         .map(Get::entry)
                         .noneMatch(front ->
                                 (front.tier().isBalancer() || front.tier().isGateway())
                                         && seen.traffic.connects(front, get.entry())))
                 .toList();
-        return outer.isEmpty() ? answering : outer;
+        return outer.isEmpty() ? answering : new ArrayList<>(outer);
     }
 
     /** A port of another protocol is given up after a few requests. A path that succeeds needs no other host. */
@@ -268,6 +282,12 @@ public final class Observer {
         Get get = stores.isEmpty()
                 ? answering.get(0)
                 : stack.firstBrokenByPause(storing, answering).orElseThrow(() -> needless(answering, stores));
+        answering.stream()
+                .map(Get::path)
+                .distinct()
+                .filter(path -> given.contains(path) && !given.contains(get.path()))
+                .forEach(path ->
+                        progress.accept("--path " + path + " is not used, because it succeeds without the stores"));
         progress.accept("trying " + get + " on port " + get.port() + " of "
                 + get.entry().name());
         seen.request = Optional.of(get);

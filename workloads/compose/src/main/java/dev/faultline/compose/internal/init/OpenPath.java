@@ -72,7 +72,7 @@ public final class OpenPath {
         }
         if (path == null) {
             throw client.wrong(
-                    "replace {path} with a path that answers a GET, or let ./faultline init --check find one");
+                    "replace {path} with a path that answers a GET, or let ./faultline init --observe find one");
         }
         return USE.matcher(text).replaceAll(path);
     }

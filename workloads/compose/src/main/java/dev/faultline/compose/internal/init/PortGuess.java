@@ -18,6 +18,9 @@ record PortGuess(int number, boolean doubtful) {
                     + "|^(?:HTTP_|SERVER_|APP_|API_|LISTEN_|ASPNETCORE_HTTP_)?PORTS?=|_URLS=\\S*?http://[+*0.]+:|^listen_port ?= ?"
                     + "|(?:server|^traefik)\\.port=|^command .*?(?:--port[ =]|(?:-b|--bind)[ =]:|0\\.0\\.0\\.0:)|(?i:entrypoints?)\\.\\w+\\.address=:)(\\d{1,5})\\b");
 
+    private static final Pattern CHECKED = Pattern.compile(
+            "(?m)^health .*?(?:(?:localhost|127\\.0\\.0\\.1)(?::|,? )| (?:-p|--port)(?:=|,? ))(\\d{2,5})\\b");
+
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(\\w+?)_+PORT=(\\d{1,5})$");
     private static final Pattern FOREIGN = Pattern.compile(
             "DB|DATA|SQL|^PG|POSTGRES|REDIS|MONGO|RABBIT|MQ|KAFKA|ELASTIC|CACHE|MAIL|SMTP|DEBUG|JMX|METRICS|MANAGEMENT");
@@ -63,7 +66,17 @@ record PortGuess(int number, boolean doubtful) {
                 .filter(caller -> !caller.first().portsOf(service).isEmpty())
                 .allMatch(caller -> isWorker(caller, services));
         List<Integer> stated = onlyWorkersDial && !dialed.isEmpty() ? both : List.of();
-        return Stream.of(set, stated, dialed, routed, both, published, listens, service.ports(), variables)
+        return Stream.of(
+                        set,
+                        stated,
+                        dialed,
+                        routed,
+                        both,
+                        published,
+                        listens,
+                        service.ports(),
+                        service.portsAt(CHECKED),
+                        variables)
                 .map(ports -> ports.stream()
                         .filter(port -> !isDebugger(port, service))
                         .toList())
@@ -178,6 +191,13 @@ record PortGuess(int number, boolean doubtful) {
                         && !named.contains(usual))
                 .findFirst()
                 .map(port -> new PortGuess(port, true))
+                // A pod that declares ports usually declares all of them.
+                .or(() -> service.ports().stream()
+                        .filter(port -> service.text().contains(Draft.CLAIMS)
+                                && !tier.isOtherPort(port)
+                                && !isNamed(usual, service))
+                        .findFirst()
+                        .map(port -> new PortGuess(port, true)))
                 .orElse(new PortGuess(usual, numbered && !service.ports().isEmpty()));
     }
 

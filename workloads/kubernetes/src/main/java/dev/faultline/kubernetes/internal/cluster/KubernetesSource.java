@@ -159,6 +159,7 @@ public final class KubernetesSource implements ProviderSource {
         steps.replaceAll(step -> "  - " + step);
         steps.add(
                 0, choice.context().map(name -> "In the context " + name + ", ").orElse("") + "Faultline would:");
+        steps.addAll(DryRun.undeclaredPorts(manifests(), subject.members()));
         if (cluster.isEmpty()) {
             steps.add("Without --context, no API server has checked the objects or your permissions.");
         } else if (choice.namespace().isEmpty()) {

@@ -1,8 +1,11 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.InstallOrder;
+import dev.faultline.kubernetes.internal.pods.Templates;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,5 +78,27 @@ public final class DryRun {
         steps.add("leave it to the watchdog to undo the faults after " + Excerpts.seconds(Watchdog.SILENCE)
                 + " without a heartbeat");
         return steps;
+    }
+
+    /** Warns of each port in the settings that a workload's pods do not declare, if they declare any. */
+    public static List<String> undeclaredPorts(List<? extends HasMetadata> objects, List<Topology.Member> members) {
+        List<String> warnings = new ArrayList<>();
+        for (HasMetadata object : objects) {
+            String name = object.getMetadata().getName();
+            List<Integer> declared = Templates.spec(object).stream()
+                    .flatMap(Templates::containers)
+                    .flatMap(container -> container.getPorts().stream())
+                    .map(ContainerPort::getContainerPort)
+                    .toList();
+            members.stream()
+                    .filter(member -> member.service().equals(name) && !declared.isEmpty())
+                    .flatMap(member -> member.ports().client().stream().limit(1))
+                    .distinct()
+                    .filter(port -> !declared.contains(port))
+                    .forEach(port -> warnings.add(
+                            "Warning: the settings give " + name + " the port " + port + ", but its pods declare only "
+                                    + declared + ". Use the targetPort of a Service, not its port."));
+        }
+        return warnings;
     }
 }

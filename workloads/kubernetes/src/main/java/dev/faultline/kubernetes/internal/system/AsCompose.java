@@ -9,16 +9,19 @@ import dev.faultline.kubernetes.internal.pods.Templates;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -45,6 +48,8 @@ final class AsCompose {
     private static final Pattern PASSWORD = Pattern.compile("(?i).*(PASSWORD|TOKEN|SECRET).*");
     private static final Pattern REDIS_PASSWORD = Pattern.compile("--requirepass\\s+(\"[^\"]*\"|'[^']*'|\\S+)");
 
+    private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.-])([a-z0-9-]+)(\\.[a-z0-9.-]+)?:(\\d{1,5})\\b");
+
     private final List<HasMetadata> objects;
     private final List<PodSet> sets;
     private final Map<String, Object> configs = new TreeMap<>();
@@ -63,7 +68,25 @@ final class AsCompose {
         String mentions = json.asJson(List.of(services, configs));
         sets.forEach(set -> Objects.requireNonNull(services.get(set.controller().name()))
                 .put("networks", Map.of("default", Map.of("aliases", hostNames(set, mentions)))));
-        this.text = json.asJson(Map.of("services", services, "configs", configs));
+        this.text = withTargetPorts(json.asJson(Map.of("services", services, "configs", configs)));
+    }
+
+    /** Replaces the port in each address of a Service by the port of the pods that it leads to. */
+    private String withTargetPorts(String settings) {
+        Map<String, Integer> targets = new HashMap<>();
+        for (PodSet set : sets) {
+            servicesOf(set)
+                    .filter(service -> !"None".equals(service.getSpec().getClusterIP()))
+                    .forEach(service -> service.getSpec()
+                            .getPorts()
+                            .forEach(port -> targetPort(set, port)
+                                    .ifPresent(target -> targets.put(
+                                            service.getMetadata().getName() + ":" + port.getPort(), target))));
+        }
+        return ADDRESS.matcher(settings).replaceAll(found -> {
+            Integer target = targets.get(found.group(1) + ":" + found.group(3));
+            return target == null ? "$0" : "$1$2:" + target;
+        });
     }
 
     String text() {
@@ -279,11 +302,21 @@ final class AsCompose {
     private Stream<Integer> targetPorts(PodSet set) {
         return servicesOf(set)
                 .flatMap(service -> service.getSpec().getPorts().stream())
-                .filter(port -> port.getProtocol() == null || port.getProtocol().equals("TCP"))
-                .flatMap(port -> Stream.ofNullable(
-                        port.getTargetPort() == null
-                                ? port.getPort()
-                                : port.getTargetPort().getIntVal()));
+                .flatMap(port -> targetPort(set, port).stream());
+    }
+
+    private static Optional<Integer> targetPort(PodSet set, ServicePort port) {
+        if (port.getProtocol() != null && !port.getProtocol().equals("TCP")) {
+            return Optional.empty();
+        }
+        IntOrString target = port.getTargetPort();
+        if (target == null || target.getStrVal() == null) {
+            return Optional.ofNullable(target == null ? port.getPort() : target.getIntVal());
+        }
+        return set.main().getPorts().stream()
+                .filter(declared -> target.getStrVal().equals(declared.getName()))
+                .findFirst()
+                .map(ContainerPort::getContainerPort);
     }
 
     /** The names of its Services, and the longer forms that the workloads use, such as {@code db-0.db.shop.svc}. */

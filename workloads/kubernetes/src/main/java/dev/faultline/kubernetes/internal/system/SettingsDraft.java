@@ -141,7 +141,7 @@ public final class SettingsDraft {
                         .replaceAll("Unless the pods do this by themselves, $1"))
                 .replaceAll(found ->
                         Matcher.quoteReplacement("password: " + compose.password(found.group(1), found.group(2))));
-        return withSecrets(draft)
+        return withSecrets(draft.replace("init --check", "init --observe"))
                 + compose.entryService(draft, project)
                         .map(name -> "service: " + name + "  # Guess: clients connect through this Service.\n")
                         .orElse("");
