@@ -88,14 +88,14 @@ class DeclaredApiIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, valid", "DROPS_ORDER, invalid", "STORES_DESPITE_401, invalid"})
+    @CsvSource({"NONE, valid", "HIDES_FROM_GUESTS, valid", "DROPS_ORDER, invalid", "STORES_DESPITE_401, invalid"})
     void a_set_behind_a_login_and_numbered_pages_gets_its_verdict(Bug bug, String expected) throws Exception {
         VerdictRecord verdict = run(bug, new GrowOnlySet(), PAGES);
 
         assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo(expected);
         assertThat(verdict.story().toString().contains("GET /orders?page=1 got HTTP "))
                 .as("%s", verdict.story())
-                .isEqualTo(bug != Bug.NONE);
+                .isEqualTo(expected.equals("invalid"));
     }
 
     @ParameterizedTest

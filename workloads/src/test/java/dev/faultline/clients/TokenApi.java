@@ -27,6 +27,8 @@ final class TokenApi implements AutoCloseable {
         NONE,
         /** Not a bug: every third read gives the item a new ETag. */
         CHANGES_ETAGS,
+        /** Not a bug: the token that added the last order has expired, and a guest sees no orders. */
+        HIDES_FROM_GUESTS,
         DROPS_ORDER,
         STORES_DESPITE_401,
         IGNORES_ETAGS,
@@ -43,6 +45,7 @@ final class TokenApi implements AutoCloseable {
     private final Map<String, Integer> versions = new HashMap<>();
     private int logins;
     private int uses;
+    private int loginOfLastAdd;
     private int chances;
     private int oldElements = 3;
 
@@ -75,6 +78,10 @@ final class TokenApi implements AutoCloseable {
         }
         String token = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         boolean adds = exchange.getRequestMethod().equals("POST");
+        loginOfLastAdd = adds ? logins : loginOfLastAdd;
+        if (bug == Bug.HIDES_FROM_GUESTS && !adds && logins == loginOfLastAdd) {
+            return new Answer(200, "[]");
+        }
         if (!token.equals("Bearer " + TOKEN + logins) || ++uses > USES_OF_TOKEN) {
             if (adds && bug == Bug.STORES_DESPITE_401) {
                 orders.add(body);

@@ -85,7 +85,10 @@ final class Refusals {
         }
         int conflicts = finalConflicts(history);
         if (conflicts >= CONFLICTS_MAX) {
-            String cause = "the last " + conflicts + " compare-and-sets that sent the current version were all refused";
+            String cause = "the last " + conflicts + " compare-and-sets that sent the current version were all refused"
+                    + (keys.stream().allMatch(key -> key.casEnd < 0)
+                            ? "; if it is a weak ETag (W/), If-Match never matches it"
+                            : "");
             return new Finding(found.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), found.details());
         }
         long unexplained = keys.stream()

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.internal.ChecksRestores;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
@@ -115,6 +116,9 @@ final class BackupDrill implements Participant {
     }
 
     private void restore(Field field, Backup backup, StateReader reader) throws Exception {
+        if (field.system() instanceof TakesOperations clients) {
+            clients.renewLogins(field.options());
+        }
         Cluster cluster = field.cluster();
         long began = field.clock().nanos();
         requireRunning();

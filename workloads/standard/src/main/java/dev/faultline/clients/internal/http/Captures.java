@@ -16,8 +16,9 @@ record Captures(Map<String, Selector> places) {
     static Captures of(Declared operation, Collection<String> taken) {
         Map<String, Selector> places = new LinkedHashMap<>();
         for (Declared one : operation.get(SETTING).map(Declared::entries).orElse(List.of())) {
-            if (!one.name().matches("[a-z]+")) {
-                throw one.wrong("the name of a placeholder can have only the letters a to z");
+            if (!one.name().matches(Template.NAME)) {
+                throw one.wrong(
+                        "the name of a placeholder must be a letter, followed by letters, digits or underscores");
             }
             if (taken.contains(one.name()) || Signature.isPlaceholder(one.name())) {
                 throw one.wrong("there already is a placeholder {" + one.name() + "}; choose another name");

@@ -155,7 +155,8 @@ final class Connection implements AutoCloseable {
         ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), null, null, request.target());
         settings.headers().forEach(message::setHeader);
         message.setHeader("User-Agent", "faultline");
-        message.setHeader("Accept", "application/json, */*;q=0.5");
+        // Rails takes a comma next to */* for the sign of a browser, and then answers with HTML.
+        message.setHeader("Accept", "*/*;q=0.5, application/json");
         // Without this header, a server may choose any content coding (RFC 9110, section 12.5.3).
         message.setHeader("Accept-Encoding", "identity");
         request.headers().forEach(message::setHeader);

@@ -52,6 +52,7 @@ public final class HttpClients implements TakesOperations {
     private final Optional<Endpoint> loginRequest;
     private final Function<Node, String> server;
     private final Login login;
+    private final boolean loginExpires;
 
     /**
      * What the processes of one run share.
@@ -92,6 +93,7 @@ public final class HttpClients implements TakesOperations {
         server = servers.apply(parts.group(1) + parts.group(3));
         String prefix = Template.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
         Shared shared = shared(all, prefix);
+        loginExpires = !shared.expired().isEmpty();
         loginRequest = all.get(Signature.LOGIN).map(given -> Endpoint.of(Signature.OF_LOGIN, given, shared, Set.of()));
         for (String workload : workloads) {
             all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, shared)));
@@ -236,6 +238,15 @@ public final class HttpClients implements TakesOperations {
     @Override
     public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log) {
         return process(workload, node, options, timeout, log);
+    }
+
+    /** Some servers treat an expired token as a guest, who sees no data. A final read would then show a total loss. */
+    @Override
+    public void renewLogins(Options options) {
+        Run run = runs.get(options);
+        if (run != null && loginExpires) {
+            run.sessions().values().forEach(Session::renew);
+        }
     }
 
     private HttpProcess process(String workload, Node node, Options options, Duration timeout, Path log) {

@@ -130,14 +130,25 @@ record HttpProcess(
                 case REJECTED ->
                     Completion.fail(argument, Objects.requireNonNull(Signature.REJECTIONS.get(invocation.function())));
                 case FAILED, EXPIRED -> Completion.fail(argument, sent.error());
-                case UNKNOWN -> Completion.info(argument, sent.error());
+                case UNKNOWN -> Completion.info(argument, sent.error() + loginAdvice(endpoint, sent));
             };
         } catch (MissingPage e) {
             return Completion.info(argument, String.valueOf(e.getMessage()));
         } catch (UnusableReply e) {
             String name = endpoint.signature().name();
-            return Completion.info(argument, TakesOperations.UNREAD_REPLY + name + ": " + e.getMessage());
+            return Completion.info(
+                    argument,
+                    TakesOperations.UNREAD_REPLY + name + ": " + e.getMessage() + loginAdvice(endpoint, sent));
         }
+    }
+
+    private static String loginAdvice(Endpoint endpoint, Sent sent) {
+        Reply reply = sent.reply();
+        return reply != null
+                        && (reply.status() == 403 || reply.status() / 100 == 3)
+                        && endpoint.outcomes().meanings().containsValue(Meaning.EXPIRED)
+                ? " (if the login has expired, set login.expired: " + reply.status() + ")"
+                : "";
     }
 
     private Object result(Endpoint endpoint, Map<String, Object> values, Sent sent, long deadline)
@@ -165,7 +176,8 @@ record HttpProcess(
     private Reply page(Endpoint endpoint, Map<String, Object> values, long deadline)
             throws MissingPage, InterruptedException {
         Sent sent = sender.send(endpoint, values, deadline);
-        if (sent.meaning() != Meaning.OK) {
+        Reply reply = sent.reply();
+        if (sent.meaning() != Meaning.OK && (reply == null || !endpoint.pages().isPastTheEnd(reply))) {
             boolean late = sender.clock().nanos() >= deadline;
             throw new MissingPage(
                     late

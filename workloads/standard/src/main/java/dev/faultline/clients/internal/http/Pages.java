@@ -44,7 +44,7 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
         PAGE
     }
 
-    /** Sends the request for a page after the first, and returns its reply if that is ok. */
+    /** Sends the request for a page after the first, and returns its reply if that is ok or past the end. */
     interface Source {
         Reply page(Map<String, Object> values) throws MissingPage, InterruptedException;
     }
@@ -113,7 +113,7 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
         List<Long> previous = List.of();
         boolean byPosition = true;
         for (Reply reply = start; ; reply = source.page(position)) {
-            List<Long> page = results.elements(reply);
+            List<Long> page = isPastTheEnd(reply) ? List.of() : results.elements(reply);
             all.addAll(page);
             page.stream().filter(element -> !seen.contains(element)).forEach(unrepeated::add);
             seen.addAll(page);
@@ -177,7 +177,7 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
         if (style != Style.SINGLE || !last.isEmpty()) {
             return;
         }
-        Optional<String> sign = MorePages.sign(reply.content(), elements.size());
+        Optional<String> sign = MorePages.sign(reply, elements.size());
         if (sign.isPresent() && added.looksLostIn(new HashSet<>(elements), began)) {
             throw new UnusableReply("the reply seems to be only the first page, since it lists " + elements.size()
                     + " elements and has " + sign.get() + "; declare next, cursor, {offset} or {page}, or last: 200"
@@ -198,6 +198,12 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
                         number == pages || number == pages + 1 || number == elements || number == elements + 1);
     }
 
+    /** Whether the reply is an error that is declared to end the pages, as with {@code last: 404}. */
+    boolean isPastTheEnd(Reply reply) {
+        return reply.status() / 100 != 2
+                && last.stream().anyMatch(condition -> condition.test(reply) == Condition.Truth.TRUE);
+    }
+
     private boolean isLast(Reply reply, List<Long> page) throws UnusableReply {
         if (!last.isEmpty() && last.stream().anyMatch(condition -> condition.test(reply) == Condition.Truth.TRUE)) {
             return true;
@@ -208,7 +214,7 @@ record Pages(Style style, Selector place, Optional<Object> first, List<Condition
         }
         boolean ended = style == Style.SINGLE
                 || (isCounted() ? page.isEmpty() : Reply.text(pointer(reply)).isEmpty());
-        if (ended && !last.isEmpty()) {
+        if (ended && last.stream().anyMatch(condition -> condition.status().startsWith("2"))) {
             throw new UnusableReply("last: the pages ended, but the final one does not meet this condition: " + reply);
         }
         return ended;

@@ -71,6 +71,10 @@ final class Reply {
         return Stream.of(head.getHeaders(name)).map(Header::getValue).toList();
     }
 
+    List<Header> headers() {
+        return List.of(head.getHeaders());
+    }
+
     /** The body as JSON. A body that is not JSON becomes one string, without the white space around it. */
     JsonNode content() {
         if (content == null) {

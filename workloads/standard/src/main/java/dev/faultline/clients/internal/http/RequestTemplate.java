@@ -70,7 +70,7 @@ record RequestTemplate(
             throw form.get().wrong("cannot be combined with a body in the request");
         }
         Optional<String> content = form.map(RequestTemplate::form).or(() -> text);
-        maskSecrets(line.group(2) + " " + content.orElse(""));
+        maskSecrets(line.group(2) + " " + content.orElse(""), allowed);
         content.ifPresent(given -> headers.putIfAbsent(
                 TYPE, Template.of(form.isPresent() ? FORM : type(given), Escape.HEADER, List.of())));
         return new RequestTemplate(
@@ -83,10 +83,13 @@ record RequestTemplate(
     }
 
     /** Messages and logs quote requests. */
-    private static void maskSecrets(String request) {
+    private static void maskSecrets(String request, Collection<String> allowed) {
         Secret.in(request).stream()
                 .map(Secret.Found::secret)
-                .filter(secret -> !Template.PLACEHOLDER.matcher(secret.value()).find())
+                .filter(secret -> Template.PLACEHOLDER
+                        .matcher(secret.value())
+                        .results()
+                        .noneMatch(found -> Template.isPlaceholder(found.group(1), allowed)))
                 .forEach(Secrets::add);
     }
 

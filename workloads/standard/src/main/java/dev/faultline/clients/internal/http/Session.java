@@ -28,6 +28,9 @@ final class Session {
     /** Empty before the first login, and after the credentials have expired. */
     private final AtomicReference<Map<String, Object>> current = new AtomicReference<>(Map.of());
 
+    /** The credentials from before a renewal, which the server has not refused. */
+    private volatile Map<String, Object> previous = Map.of();
+
     Session(Endpoint endpoint, Login login) {
         this.endpoint = endpoint;
         this.login = login;
@@ -55,7 +58,8 @@ final class Session {
         try {
             known = Objects.requireNonNull(current.get());
             if (known.isEmpty()) {
-                known = logIn(sender, deadline);
+                known = logInOrKeep(sender, deadline);
+                previous = Map.of();
                 current.set(known);
             }
             return known;
@@ -67,6 +71,23 @@ final class Session {
     /** Forgets these credentials, unless another process has already replaced them. */
     void expire(Map<String, Object> credentials) {
         current.compareAndSet(credentials, Map.of());
+    }
+
+    /** Makes the next request log in first. */
+    void renew() {
+        previous = Objects.requireNonNull(current.getAndSet(Map.of()));
+    }
+
+    /** A server may refuse a second login, for example if it has lost its users. The old credentials can still show that loss. */
+    private Map<String, Object> logInOrKeep(Sender sender, long deadline) throws DefiniteFailure, UnusableReply {
+        try {
+            return logIn(sender, deadline);
+        } catch (UnusableReply e) {
+            if (previous.isEmpty()) {
+                throw e;
+            }
+            return previous;
+        }
     }
 
     private Map<String, Object> logIn(Sender sender, long deadline) throws DefiniteFailure, UnusableReply {

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
  * @param literals the text before each placeholder, and the text after the last one
  */
 record Template(List<String> literals, List<String> names, List<Escape> escapes) {
-    static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
+    static final String NAME = "[A-Za-z]\\w*";
+    static final Pattern PLACEHOLDER = Pattern.compile("\\{(" + NAME + ")}");
 
     /** The value of a placeholder that has none, such as the version of a key that does not exist yet. */
     static final Object MISSING = MissingNode.getInstance();
@@ -82,6 +83,10 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
         int end = 0;
         for (Matcher found = PLACEHOLDER.matcher(text); found.find(); end = found.end()) {
             literal.append(text, end, found.start());
+            if (!isPlaceholder(found.group(1), allowed)) {
+                literal.append(found.group());
+                continue;
+            }
             if (endsWithEscape(literal)) {
                 literal.replace(literal.length() - 1, literal.length(), found.group());
                 continue;
@@ -106,6 +111,11 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
         return new Template(List.copyOf(literals), List.copyOf(names), List.copyOf(escapes));
     }
 
+    /** Unless it is captured, a name such as {@code {userId}} is plain text, as in a GraphQL query. */
+    static boolean isPlaceholder(String name, Collection<String> allowed) {
+        return allowed.contains(name) || name.matches("[a-z]+");
+    }
+
     /** Two backslashes are an escape of JSON. */
     private static boolean endsWithEscape(CharSequence text) {
         int start = text.length();
@@ -117,7 +127,10 @@ record Template(List<String> literals, List<String> names, List<Escape> escapes)
 
     /** Percent-encodes a form field's name or value, except for its placeholders. */
     static String formField(String text) {
-        return Escape.URL.apply(text).replaceAll("%5C(%7B[a-z]+%7D)", "\\\\$1").replaceAll("%7B([a-z]+)%7D", "{$1}");
+        return Escape.URL
+                .apply(text)
+                .replaceAll("%5C(%7B" + NAME + "%7D)", "\\\\$1")
+                .replaceAll("%7B(" + NAME + ")%7D", "{$1}");
     }
 
     private static boolean isQuoted(String json, int position) {

@@ -27,6 +27,7 @@ abstract class ScriptedClients {
     final ScriptedServer server = new ScriptedServer();
     Login login = Login.NONE;
     String resend = "no";
+    Runnable renewLogins = () -> {};
     Path log = Path.of("");
     private final Node node = Loopback.node("n1", server.port());
     private @Nullable ClientProcess client;
@@ -59,7 +60,10 @@ abstract class ScriptedClients {
     /** Starts a new run, and forgets the requests so far. */
     void open(String workload, Map<String, ?> declaration) throws Exception {
         closeClient();
-        client = parse(declaration).client(workload, node, options(), TIMEOUT, log);
+        TakesOperations clients = parse(declaration);
+        Options options = options();
+        renewLogins = () -> clients.renewLogins(options);
+        client = clients.client(workload, node, options, TIMEOUT, log);
     }
 
     Optional<String> checkBeforeLoad(String workload, Map<String, ?> declaration, String... replies) throws Exception {

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionTest extends ScriptedClients {
     private static final String FIRST = reply(200, "{\"access\":\"first-t0ken\"}");
@@ -146,5 +148,54 @@ class SessionTest extends ScriptedClients {
                 .hasMessageStartingWith("client: login.capture.key: there already is a placeholder {key}");
         assertThatThrownBy(() -> parse(Map.of("login", "POST /login", "probe", "GET /")))
                 .hasMessageStartingWith("client: login: no request uses a value that it captures");
+    }
+
+    @Test
+    void a_renewal_logs_in_again_and_keeps_the_old_token_only_if_that_is_refused() throws Exception {
+        open("set", declaration(Map.of()));
+        call("add", 1L, FIRST, DONE);
+        renewLogins.run();
+        assertThat(call("add", 2L, reply(503, "")).outcome()).isEqualTo(FAIL);
+        call("add", 3L, SECOND, DONE);
+        renewLogins.run();
+        call("add", 4L, reply(403, ""), DONE);
+        assertThat(List.of(server.requests.get(4), server.requests.get(6)))
+                .allMatch(request -> request.contains("Bearer second-t0ken"));
+    }
+
+    @Test
+    void a_login_that_never_expires_is_not_renewed() throws Exception {
+        open("set", declaration(Map.of("expired", List.of())));
+        call("add", 1L, FIRST, DONE);
+        renewLogins.run();
+        call("add", 2L, DONE);
+        assertThat(sent()).containsExactly("POST /login", "POST /o 1", "POST /o 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {302, 403})
+    void another_sign_of_an_expiry_names_the_setting(int status) throws Exception {
+        open("set", declaration(Map.of()));
+        assertThat(call("read", null, FIRST, reply(status, "")).error())
+                .asString()
+                .contains("login.expired: " + status);
+    }
+
+    @Test
+    void a_captured_name_may_have_capitals_digits_and_underscores() throws Exception {
+        open(
+                "set",
+                Map.of(
+                        "login",
+                        Map.of("request", "POST /login", "capture", Map.of("access_Token2", "/access")),
+                        "set",
+                        Map.of(
+                                "add",
+                                Map.of("request", "POST /o", "form", Map.of("t", "{access_Token2}{value}{userId}")),
+                                "read",
+                                "POST /q {access_Token2} {userId}")));
+        call("add", 1L, FIRST, DONE);
+        call("read", null, reply(200, "[1]"));
+        assertThat(sent()).endsWith("POST /o t=first-t0ken1%7BuserId%7D", "POST /q first-t0ken {userId}");
     }
 }
