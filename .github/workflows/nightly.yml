@@ -21,10 +21,10 @@ jobs:
       - uses: ./.github/actions/setup
       - name: The checkers against their oracles, on 30 times the full number of small histories and damaged files
         run: mvn -B -ntp -pl checkers test -Dfaultline.scale=30
-      # What the night before came to, to tell new failures from ongoing and resolved ones.
+      # The history shows which failures are new.
       - uses: actions/cache/restore@v5
         with:
-          path: results/nightly/nightly.json
+          path: results/test-history.jsonl
           key: nightly-${{ github.run_id }}
           restore-keys: nightly-
       # BuildKit would keep the layers of a removed image in its cache.
@@ -57,7 +57,7 @@ jobs:
       - uses: actions/cache/save@v5
         if: ${{ !cancelled() }}
         with:
-          path: results/nightly/nightly.json
+          path: results/test-history.jsonl
           key: nightly-${{ github.run_id }}
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}

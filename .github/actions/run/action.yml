@@ -1,12 +1,12 @@
 name: Faultline
-description: Runs a chaos test, and publishes its summary and report. The runner needs Linux, Docker and Java 17 or newer.
+description: Runs a chaos test, publishes its summary and report, and keeps its history in the cache. The runner needs Linux, Docker and Java 17 or newer.
 
 inputs:
   arguments:
     description: The options of the command, except --results, --junit and --summary. Quotes group words, and nothing is expanded.
     required: true
   command:
-    description: The command, which is run or hunt.
+    description: The command, which is run, hunt or nightly.
     default: run
   archive:
     description: The URL or path of a release's archive. Without it, the action builds Faultline from its own sources with Maven.
@@ -29,6 +29,13 @@ outputs:
 runs:
   using: composite
   steps:
+    # A cache entry cannot change, so each attempt saves its own, and the prefix restores the newest.
+    - id: history
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ inputs.results }}/test-history.jsonl
+        key: faultline-history/${{ github.job }}/${{ inputs.artifact }}/${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: faultline-history/${{ github.job }}/${{ inputs.artifact }}/
     # The inputs travel in variables. In the text of a script, a shell would execute them.
     - id: test
       shell: bash
@@ -41,11 +48,19 @@ runs:
       run: exec "$GITHUB_ACTION_PATH/run-test"
     # The step above has no exit code if it refused its inputs.
     - if: ${{ !cancelled() && steps.test.outputs.exit-code != '' }}
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ inputs.results }}/test-history.jsonl
+        key: ${{ steps.history.outputs.cache-primary-key }}
+    # Packet captures can hold passwords.
+    - if: ${{ !cancelled() && steps.test.outputs.exit-code != '' }}
       id: upload
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ inputs.results }}
+        path: |
+          ${{ inputs.results }}
+          !${{ inputs.results }}/**/captures/**
     - if: ${{ !cancelled() && steps.upload.outputs.artifact-url != '' }}
       shell: bash
       env:

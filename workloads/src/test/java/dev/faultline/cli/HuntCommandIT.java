@@ -3,12 +3,16 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.report.Index;
 import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.hunt.internal.HuntPage;
 import dev.faultline.hunt.internal.HuntRecord;
 import dev.faultline.hunt.internal.RoundResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,16 @@ class HuntCommandIT {
         assertThat(ended.code()).isEqualTo(ExitCode.VALID);
         HuntRecord record = record(ended);
         assertThat(record.rounds()).extracting(RoundResult::style).containsExactly("crashes", "failover");
+        assertThat(TestHistory.read(results).tracks())
+                .extracting(track -> track.test() + " " + track.tally())
+                .containsExactly("hunt --system single-leader failed 0 of 1");
+        assertThat(results.resolve("index.html")).content().contains("/hunt.html", ": 1 valid");
+        HuntPage.create(results, Instant.now()).writeUnfinished(record);
+        assertThat(Index.write(results, Instant.now())).content().contains(": 1 valid, 1 running");
+        assertThat(Index.write(results, Instant.now().plusSeconds(3600)))
+                .as("a killed hunt")
+                .content()
+                .contains(": 1 valid, 1 unknown");
         assertThat(record.faultsProved().get("kill")).isGreaterThan(5);
         assertThat(record.notCovered())
                 .anyMatch(line -> line.startsWith("workloads without a conclusive round") && line.contains("append"))

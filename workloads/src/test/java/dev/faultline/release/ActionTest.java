@@ -92,6 +92,23 @@ class ActionTest {
     }
 
     @Test
+    void a_nightly_run_publishes_its_summary_and_writes_the_history_that_the_action_caches() throws Exception {
+        launcher("sources/faultline", "exec " + Words.inShell(Background.faultline()) + " \"$@\"");
+        Files.writeString(
+                workspace.resolve("matrix.txt"),
+                "--system single-leader --workload set --rate 10 --time-limit 1 --seed 1 --expect invalid");
+        variables.putAll(Map.of("INPUT_COMMAND", "nightly", "INPUT_ARGUMENTS", "--matrix matrix.txt"));
+
+        run().exitsWith(1);
+
+        assertThat(summary).content().contains("## New failures", "failed 1 of 1");
+        assertThat(workspace.resolve("the results/junit.xml")).content().contains("<failure");
+        assertThat(workspace.resolve("the results/test-history.jsonl")).isNotEmptyFile();
+        assertThat(Manual.text(Path.of(ACTION, "action.yml")))
+                .contains("path: ${{ inputs.results }}/test-history.jsonl", "!${{ inputs.results }}/**/captures/**");
+    }
+
+    @Test
     void quotes_group_words_and_nothing_is_expanded() throws Exception {
         launcher("sources/faultline", PRINT_ARGUMENTS);
         Files.createFile(workspace.resolve("file"));
@@ -156,7 +173,7 @@ class ActionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        command   | list            | must be run or hunt
+        command   | list            | must be run, hunt or nightly
         arguments | " "             | must hold the options
         arguments | --system 'a     | each quote must be closed
         arguments | --results=other | must not hold --results

@@ -49,6 +49,19 @@ final class Caller {
         return program(main.map(StackFrame::getClassName).orElse(caller.getName()), seed);
     }
 
+    /** The calling test as {@code Class#method}, or else the method that called {@link Chaos}. */
+    static String name() {
+        List<StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(all -> all.dropWhile(frame -> Set.of(Caller.class, RecordedResults.class, Chaos.class)
+                                .contains(frame.getDeclaringClass()))
+                        .toList());
+        StackFrame caller = frames.stream()
+                .filter(frame -> method(frame).filter(Caller::isTest).isPresent())
+                .findFirst()
+                .orElse(frames.get(0));
+        return caller.getClassName() + "#" + caller.getMethodName();
+    }
+
     private static String byBuild(Class<?> type, String method, long seed) {
         return Again.command(type.getName(), method, "", seed, Settings.module(), Settings.top());
     }

@@ -276,7 +276,7 @@ public final class Chaos {
         test.provider(source).lacking(source::lacking);
         dev.faultline.harness.run.Test resolved = resolve();
         Runs.tellLeftOut(source, resolved);
-        return Runs.execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()), results);
+        return execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()));
     }
 
     /**
@@ -287,7 +287,11 @@ public final class Chaos {
      */
     public ChaosRun run(Provider provider) throws InterruptedException {
         test.provider(provider);
-        return Runs.execute(resolve(), provider, results);
+        return execute(resolve(), provider);
+    }
+
+    private ChaosRun execute(dev.faultline.harness.run.Test resolved, Provider provider) throws InterruptedException {
+        return RecordedResults.addByVerdict(results, resolved, Runs.execute(resolved, provider, results));
     }
 
     private <T> Chaos set(Setting<T> setting, T value) {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
@@ -18,13 +20,17 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Executes the run of each {@link ChaosTest} method after its {@code @BeforeEach} methods, and passes the result as a
  * parameter.
  */
 final class ChaosExtension
-        implements TestTemplateInvocationContextProvider, BeforeTestExecutionCallback, ParameterResolver {
+        implements TestTemplateInvocationContextProvider,
+                BeforeTestExecutionCallback,
+                AfterEachCallback,
+                ParameterResolver {
     private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(ChaosExtension.class);
 
     @Override
@@ -50,6 +56,7 @@ final class ChaosExtension
         Place place = suite.place();
         Provider provider = Runs.provider(place, asked.options());
         Test test = suite.resolve(cell); // only now are the machine's unsupported faults known for certain
+        context.getStore(OURS).put(Test.class, test);
         Runs.tellLeftOut(place.source(), test);
         ChaosRun run = Runs.execute(test, provider, Settings.results());
         context.getStore(OURS).put(ChaosRun.class, run);
@@ -61,6 +68,21 @@ final class ChaosExtension
                     "expected " + expected.toUpperCase(Locale.ROOT) + ", but the run is\n" + run.explained(),
                     expected,
                     run.verdict().verdict());
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        ExtensionContext.Store store = context.getStore(OURS);
+        Test test = store.get(Test.class, Test.class);
+        Optional<Throwable> failure = context.getExecutionException();
+        if (test != null
+                && failure.filter(TestAbortedException.class::isInstance).isEmpty()) {
+            Cell cell = store.get(Cell.class, Cell.class);
+            String name = context.getRequiredTestClass().getName() + "#"
+                    + context.getRequiredTestMethod().getName()
+                    + (cell == null || cell.settings().isEmpty() ? "" : " [" + cell.matrix() + "]");
+            RecordedResults.addMethod(name, test, store.get(ChaosRun.class, ChaosRun.class), failure);
         }
     }
 

@@ -57,6 +57,12 @@ public record Objectives(List<Outcome> outcomes) {
         details.put(KEPT, count("valid"));
         details.put("broken", count("invalid"));
         details.put("not judged", count("unknown"));
+        // Each missed objective is a symptom of its own, so that a known one cannot hide another.
+        Map<String, Integer> missed = new LinkedHashMap<>();
+        of("invalid").forEach(outcome -> missed.put(outcome.objective(), 1));
+        if (!missed.isEmpty()) {
+            details.put("anomalies", missed);
+        }
         return new Finding(NAME, verdict(), details);
     }
 

@@ -10,15 +10,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The status of a failure, meaning an unexpected verdict, relative to other runs of the same {@link Configuration}. The
- * index and the nightly summary use the same terms.
+ * The status of a failure, meaning an unexpected verdict, relative to the last nightly run of the same test.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public enum Failure {
-    /** The test fails now, and passed or did not run last time. */
+    /** The test fails in a way in which it did not fail last time. */
     NEW,
-    /** The test fails now, and failed last time. */
+    /** The test fails as it did last time. */
     ONGOING,
     /** The test passes now, and failed last time. */
     RESOLVED;
@@ -49,7 +48,9 @@ public enum Failure {
      * @param configuration groups the runs of the same test
      * @param judged whether a run has a verdict; runs without one are ignored
      * @return an entry for each failed run
+     * @deprecated One passing seed does not resolve a failure. Count the failures in {@code test-history.jsonl} instead.
      */
+    @Deprecated(since = "0.5")
     public static <R, C> Map<R, Failure> among(
             List<R> runs, Function<R, C> configuration, Predicate<R> judged, Predicate<R> failed) {
         Map<C, List<R>> tests = new HashMap<>();

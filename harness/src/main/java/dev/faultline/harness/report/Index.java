@@ -2,6 +2,7 @@ package dev.faultline.harness.report;
 
 import dev.faultline.harness.report.index.IndexPages;
 import dev.faultline.harness.report.index.RunScan;
+import dev.faultline.harness.store.internal.TestHistory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Generates {@code results/index.html}, which lists all stored runs. To keep pages small, runs beyond the newest
+ * Generates {@code results/index.html}, which shows the test history and lists all stored runs. To keep pages small, runs beyond the newest
  * thousand or so go on monthly pages.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
@@ -54,7 +55,8 @@ public final class Index {
             if (!lock.isValid()) {
                 throw new IOException("the lock on the index was lost");
             }
-            Map<String, String> pages = IndexPages.of(new RunScan(results, now).runs(), now, false);
+            Map<String, String> pages =
+                    IndexPages.of(new RunScan(results, now).runs(), TestHistory.read(results), now, false);
             for (Map.Entry<String, String> page : pages.entrySet()) {
                 replace(results.resolve(page.getKey()), page.getValue().getBytes(StandardCharsets.UTF_8));
             }
@@ -70,7 +72,7 @@ public final class Index {
      * @throws IOException when the folder cannot be listed
      */
     public static Map<String, String> served(Path results, Instant now, RunMemory memory) throws IOException {
-        return IndexPages.of(new RunScan(results, now, memory.runs()).runs(), now, true);
+        return IndexPages.of(new RunScan(results, now, memory.runs()).runs(), TestHistory.read(results), now, true);
     }
 
     private static void replace(Path file, byte[] content) throws IOException {

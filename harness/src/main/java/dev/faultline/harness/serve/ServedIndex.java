@@ -3,6 +3,7 @@ package dev.faultline.harness.serve;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.report.RunMemory;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.TestHistory;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,7 @@ final class ServedIndex {
      */
     private Map<Path, Long> state() throws IOException {
         Map<Path, Long> state = new HashMap<>();
+        state.put(TestHistory.file(results), modified(TestHistory.file(results)));
         for (Path test : folders(results).keySet()) {
             state.put(test, modified(test));
             state.putAll(folders(test));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.faultline.harness.store.internal.TestHistory;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -167,6 +168,23 @@ class ChaosExtensionTest {
         void expectsValid(ChaosRun run) {
             throw new AssertionError("the method is not called");
         }
+    }
+
+    @Test
+    void the_history_names_each_method_and_follows_its_assertions() {
+        executeMethod(Good.class, "named");
+        executeMethod(Good.Inner.class, "inherits");
+        executeMethod(Bad.class, "assertsValid");
+
+        assertThat(TestHistory.read(results).tracks())
+                .extracting(track -> track.test() + " " + track.tally())
+                .containsExactly(
+                        Bad.class.getName() + "#assertsValid failed 1 of 1",
+                        Good.class.getName() + "#named failed 0 of 2",
+                        Good.Inner.class.getName() + "#inherits failed 0 of 1");
+        assertThat(results.resolve("index.html"))
+                .content()
+                .contains("of which 1 failed last time", "Unexpected verdicts: 1<");
     }
 
     @Test

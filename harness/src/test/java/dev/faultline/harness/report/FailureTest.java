@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What has become of a failure. */
+@SuppressWarnings("deprecation")
 class FailureTest {
     private record Told(int at, char test, char verdict) {}
 

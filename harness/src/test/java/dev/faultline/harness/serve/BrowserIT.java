@@ -180,9 +180,9 @@ class BrowserIT {
         browser.type("no such run");
         browser.awaitTrue("document.querySelector('#f-count').textContent.startsWith('0 of')");
 
-        browser.open(server.address().resolve("/#verdict=new+failure"));
+        browser.open(server.address().resolve("/#verdict=not+expected"));
         browser.value("location.reload()");
-        browser.awaitTrue("document.querySelector('#f-verdict').value === 'new failure'");
+        browser.awaitTrue("document.querySelector('#f-verdict').value === 'not expected'");
         assertThat(rows()).isEqualTo(1);
         picturesOf("index");
     }

@@ -3,8 +3,10 @@ package dev.faultline.nightly;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ public final class Budget {
 
     private final Duration total;
     private final List<Turn> turns = new ArrayList<>();
+    private final Set<Integer> retired = new HashSet<>();
     private Duration overhead = OVERHEAD;
 
     /** A test's result in the previous night, from the highest priority to the lowest. */
@@ -68,11 +71,17 @@ public final class Budget {
     public Optional<Integer> next(Duration elapsed) {
         Duration left = total.minus(elapsed);
         return turns.stream()
-                .filter(turn -> expected(turn).compareTo(left) <= 0)
+                .filter(turn ->
+                        !retired.contains(turn.index()) && expected(turn).compareTo(left) <= 0)
                 .min(Comparator.comparingInt(Turn::runs)
                         .thenComparing(Turn::before)
                         .thenComparingInt(Turn::index))
                 .map(Turn::index);
+    }
+
+    /** Gives this test no further turn. */
+    public void retire(int index) {
+        retired.add(index);
     }
 
     private Duration expected(Turn turn) {

@@ -7,12 +7,13 @@ import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Writes a nightly run as JUnit XML, with one test case for each run. An unexpected verdict is a failure if it is
+ * Writes a nightly run as JUnit XML, with one test case for each test. An unexpected verdict is a failure if it is
  * definite, and an error if it is unknown or missing. A test that did not fit into the budget is skipped.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
@@ -21,20 +22,25 @@ public final class JUnitXml {
     private JUnitXml() {}
 
     public static void write(Path file, Night night) {
-        List<TestCase> cases = night.tests().stream().flatMap(JUnitXml::cases).toList();
+        List<TestCase> cases = new ArrayList<>(
+                TestCase.byName(night.tests().stream().flatMap(JUnitXml::cases).toList()));
+        if (night.unfinished()) {
+            cases.add(TestCase.of("faultline nightly", Status.ERROR, Night.UNFINISHED));
+        } else if (night.tests().stream().allMatch(test -> test.runs().isEmpty())) {
+            cases.add(TestCase.of("faultline nightly", Status.ERROR, "No test ran."));
+        }
         TextFiles.write(file, JUnitReport.of("faultline nightly", night.began(), cases));
     }
 
     private static Stream<TestCase> cases(Tested test) {
         return test.runs().isEmpty()
-                ? Stream.of(
-                        TestCase.of(test.name(), Status.SKIPPED, "the time budget ran out before this test started"))
+                ? Stream.of(TestCase.of(test.test(), Status.SKIPPED, "the nightly run ended before this test started"))
                 : test.runs().stream().map(run -> testCase(test, run));
     }
 
     private static TestCase testCase(Tested test, Ran run) {
         return new TestCase(
-                test.name() + " --seed " + run.seed(),
+                test.test(),
                 Status.of(run.verdict(), run.expected()),
                 TestCase.headline(run.verdict(), run.sentence()),
                 run.story(),

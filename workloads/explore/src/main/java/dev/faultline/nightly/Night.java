@@ -1,8 +1,12 @@
 package dev.faultline.nightly;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.faultline.harness.report.Failure;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +16,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param began an instant in UTC
  * @param tests in the order of the matrix
+ * @param unfinished whether the run was still going on, or was interrupted
  */
-public record Night(String began, long budgetSeconds, List<Tested> tests) {
+public record Night(String began, long budgetSeconds, List<Tested> tests, boolean unfinished) {
+    static final String UNFINISHED = "The nightly run has not finished: it was stopped, or it is still going on.";
+
+    @JsonCreator
     public Night {
         tests = List.copyOf(tests);
+    }
+
+    /** A finished run. */
+    public Night(String began, long budgetSeconds, List<Tested> tests) {
+        this(began, budgetSeconds, tests, false);
     }
 
     /**
@@ -23,15 +36,30 @@ public record Night(String began, long budgetSeconds, List<Tested> tests) {
      *
      * @param name its line of the matrix
      * @param runs empty if the budget ran out before its turn
+     * @param test its name in the test history; in older files, the line without {@code --expect}
      */
-    public record Tested(String name, List<Ran> runs) {
+    public record Tested(String name, List<Ran> runs, String test) {
+        @JsonCreator
         public Tested {
             runs = List.copyOf(runs);
+            test = test == null ? withoutExpect(name) : test;
         }
 
-        /** The line without {@code --expect}, so that correcting an expectation also resolves a failure. */
-        String test() {
-            return name.replaceAll("\\s*--expect[ =]\\S+", "").strip();
+        /** A test that is named by its line. */
+        public Tested(String name, List<Ran> runs) {
+            this(name, runs, withoutExpect(name));
+        }
+
+        private static String withoutExpect(String line) {
+            return line.replaceAll("\\s*--expect[ =]\\S+", "").strip();
+        }
+
+        /** The first failed run of each combination of verdict and symptoms. */
+        public List<Ran> distinctFailures() {
+            Set<List<Object>> seen = new HashSet<>();
+            return runs.stream()
+                    .filter(run -> !run.asExpected() && seen.add(List.of(run.verdict(), run.symptoms())))
+                    .toList();
         }
 
         /** Whether any run had an unexpected verdict. */
@@ -48,6 +76,7 @@ public record Night(String began, long budgetSeconds, List<Tested> tests) {
      * @param story further sentences
      * @param report the relative path of its report; null if there is none
      * @param command runs the same test again
+     * @param symptoms empty for a valid run, and in files of release 0.4 and older
      */
     public record Ran(
             long seed,
@@ -57,9 +86,25 @@ public record Night(String began, long budgetSeconds, List<Tested> tests) {
             List<String> story,
             @Nullable String report,
             String command,
-            double seconds) {
+            double seconds,
+            List<String> symptoms) {
+        @JsonCreator
         public Ran {
             story = List.copyOf(story);
+            symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
+        }
+
+        /** A run without symptoms. */
+        public Ran(
+                long seed,
+                String verdict,
+                String expected,
+                String sentence,
+                List<String> story,
+                @Nullable String report,
+                String command,
+                double seconds) {
+            this(seed, verdict, expected, sentence, story, report, command, seconds, List.of());
         }
 
         public boolean asExpected() {
@@ -79,9 +124,27 @@ public record Night(String began, long budgetSeconds, List<Tested> tests) {
      * @param before null for the first night
      */
     public Optional<Failure> since(@Nullable Night before, Tested test) {
-        return test.runs().isEmpty()
-                ? Optional.empty()
-                : Failure.of(before != null && before.failedIn(test), test.failed());
+        if (test.failed()) {
+            boolean known = before != null && test.distinctFailures().stream().allMatch(run -> before.knows(test, run));
+            return Failure.of(known, true);
+        }
+        return Failure.of(
+                !test.runs().isEmpty()
+                        && before != null
+                        && before.failures(test).findAny().isPresent(),
+                false);
+    }
+
+    /** Whether the test failed in this night with the verdict of a later run, and with each of its symptoms. */
+    public boolean knows(Tested test, Ran later) {
+        List<Ran> alike = failures(test)
+                .filter(run -> run.verdict().equals(later.verdict()))
+                .toList();
+        return !alike.isEmpty()
+                && alike.stream()
+                        .flatMap(run -> run.symptoms().stream())
+                        .toList()
+                        .containsAll(later.symptoms());
     }
 
     /** This night's result for the named test. An unknown test counts as not run. */
@@ -93,7 +156,9 @@ public record Night(String began, long budgetSeconds, List<Tested> tests) {
                 .orElse(Budget.Before.NOT_RUN);
     }
 
-    private boolean failedIn(Tested test) {
-        return tests.stream().anyMatch(other -> other.test().equals(test.test()) && other.failed());
+    private Stream<Ran> failures(Tested test) {
+        return tests.stream()
+                .filter(other -> other.test().equals(test.test()))
+                .flatMap(other -> other.distinctFailures().stream());
     }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.nightly;
 
+import dev.faultline.ci.internal.OutcomeSymptoms;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
@@ -77,7 +79,8 @@ public final class SimulatedPart {
                                 List.of(),
                                 null,
                                 test.command(),
-                                0));
+                                0,
+                                ResultRecorder.symptomsOfCrash(String.valueOf(e.getMessage()))));
             }
             line.runs().sort(Comparator.comparingLong(Ran::seed));
         }
@@ -114,6 +117,7 @@ public final class SimulatedPart {
                                 .story(),
                 folder == null ? null : "../" + results.relativize(folder) + "/report.html",
                 outcome.command(),
-                outcome.seconds());
+                outcome.seconds(),
+                OutcomeSymptoms.of(outcome));
     }
 }

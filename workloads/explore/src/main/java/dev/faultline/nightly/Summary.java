@@ -1,9 +1,14 @@
 package dev.faultline.nightly;
 
+import static dev.faultline.ci.internal.MarkdownReport.code;
+
 import dev.faultline.ci.internal.MarkdownReport;
 import dev.faultline.harness.report.Failure;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestTrack;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,32 +20,45 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class Summary {
+    private static final int FAILURES_MAX = 5;
+
+    private final TestHistory history;
     private final Night night;
     private final @Nullable Night before;
     private final StringBuilder text = new StringBuilder();
 
-    private Summary(Night night, @Nullable Night before) {
+    private Summary(Night night, @Nullable Night before, TestHistory history) {
+        this.history = history;
         this.night = night;
         this.before = before;
     }
 
     /** @param before the previous nightly run; null if there is none */
     public static String of(Night night, @Nullable Night before) {
-        return new Summary(night, before).write();
+        return of(night, before, new TestHistory(List.of()));
+    }
+
+    /** Adds how often and since when each test has failed. */
+    public static String of(Night night, @Nullable Night before, TestHistory history) {
+        return new Summary(night, before, history).write();
     }
 
     private String write() {
-        line("# Faultline nightly run of " + night.began());
+        line("# Faultline nightly run of " + seconds(night.began()));
         line("");
+        if (night.unfinished()) {
+            line("**" + Night.UNFINISHED + "**");
+            line("");
+        }
         line(totals());
         line("");
         line(
                 before == null
                         ? "There is no earlier nightly run to compare with."
-                        : "Compared with the nightly run of " + before.began() + ".");
+                        : "Compared with the nightly run of " + seconds(before.began()) + ".");
         failures("New failures", Failure.NEW);
         failures("Ongoing failures", Failure.ONGOING);
-        failures("Resolved", Failure.RESOLVED);
+        failures("Passed after a failure", Failure.RESOLVED);
         notRun();
         table();
         return text.toString();
@@ -55,7 +73,7 @@ public final class Summary {
         return runs + " runs of " + night.tests().size() + " tests: " + asExpected + " as expected, "
                 + (runs - asExpected)
                 + " not. " + count(Failure.NEW) + " new, " + count(Failure.ONGOING) + " ongoing, "
-                + count(Failure.RESOLVED) + " resolved.";
+                + count(Failure.RESOLVED) + " passed after a failure.";
     }
 
     private long count(Failure state) {
@@ -77,16 +95,29 @@ public final class Summary {
         line("## " + title);
         for (Tested test : tests) {
             line("");
-            line("- `" + code(test.name()) + "`");
-            test.runs().stream().filter(run -> !run.asExpected()).forEach(this::failure);
+            Optional<TestTrack> track = history.track(test.test());
+            line("- " + code(test.test())
+                    + track.map(known -> " " + known.tally()).orElse(""));
+            track.stream()
+                    .flatMap(TestTrack::problems)
+                    .filter(problem -> problem.current() || !test.failed())
+                    .limit(FAILURES_MAX)
+                    .forEach(problem -> line("  - " + MarkdownReport.plain(problem.text())));
+            test.distinctFailures().stream()
+                    .sorted(Comparator.comparing(run -> before != null && before.knows(test, run)))
+                    .limit(FAILURES_MAX)
+                    .forEach(this::failure);
         }
     }
 
+    /** The report is no link, because a CI server shows the summary apart from the results directory. */
     private void failure(Ran run) {
         line("  - seed " + run.seed() + ": **" + run.verdict().toUpperCase(Locale.ROOT) + "** (expected "
-                + run.expected() + ") " + MarkdownReport.plain(run.sentence())
-                + (run.report() == null ? "" : " ([report](" + run.report().replace(" ", "%20") + "))"));
-        line("    `" + code(run.command()) + "`");
+                + MarkdownReport.plain(run.expected()) + ") " + MarkdownReport.plain(run.sentence()));
+        if (run.report() != null) {
+            line("    - Report: " + code(run.report().replaceFirst("^\\.\\./", "")));
+        }
+        line("    - To repeat: " + code(run.command()));
     }
 
     private void notRun() {
@@ -94,9 +125,9 @@ public final class Summary {
                 night.tests().stream().filter(t -> t.runs().isEmpty()).toList();
         if (!tests.isEmpty()) {
             line("");
-            line("## Not run: the time budget ran out");
+            line(night.unfinished() ? "## Not run" : "## Not run: the time budget ran out");
             line("");
-            tests.forEach(test -> line("- `" + code(test.name()) + "`"));
+            tests.forEach(test -> line("- " + code(test.test())));
         }
     }
 
@@ -104,13 +135,13 @@ public final class Summary {
         line("");
         line("## All tests");
         line("");
-        line("| test | runs | as expected | |");
+        line("| test | runs | as expected | history |");
         line("|---|---|---|---|");
         for (Tested test : night.tests()) {
             long good = test.runs().stream().filter(Ran::asExpected).count();
-            line("| `" + code(test.name()).replace("|", "\\|") + "` | "
+            line("| " + code(test.test()).replace("|", "\\|") + " | "
                     + test.runs().size() + " | " + good + " | "
-                    + night.since(before, test).map(Failure::word).orElse("") + " |");
+                    + history.track(test.test()).map(TestTrack::tally).orElse("") + " |");
         }
     }
 
@@ -118,7 +149,7 @@ public final class Summary {
         text.append(line).append('\n');
     }
 
-    private static String code(String text) {
-        return text.replace('`', '\'').replaceAll("\\p{Cntrl}", " ");
+    private static String seconds(String instant) {
+        return instant.replaceFirst("\\.\\d+Z$", "Z");
     }
 }

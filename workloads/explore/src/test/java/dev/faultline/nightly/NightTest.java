@@ -61,6 +61,21 @@ class NightTest {
         assertThat(bad.clean()).isFalse();
     }
 
+    private static Night failing(String verdict, String... symptoms) {
+        Ran run = new Ran(1, verdict, "valid", "", List.of(), null, "", 0, List.of(symptoms));
+        return new Night("2026-11-22T01:00:00Z", 1, List.of(new Tested(SAFE, List.of(run))));
+    }
+
+    @Test
+    void a_failure_is_known_only_with_its_verdict_and_all_its_symptoms() {
+        Night now = failing("invalid", "a", "b");
+        Tested test = now.tests().get(0);
+
+        assertThat(now.since(failing("invalid", "c", "b", "a"), test)).contains(Failure.ONGOING);
+        assertThat(now.since(failing("invalid", "a"), test)).contains(Failure.NEW);
+        assertThat(now.since(failing("unknown", "a", "b"), test)).contains(Failure.NEW);
+    }
+
     @Test
     void an_expectation_that_was_corrected_resolves_the_failure() {
         Night wrong = new Night(
@@ -103,14 +118,18 @@ class NightTest {
         Element suite = xml.getDocumentElement();
         assertThat(List.of("tests", "failures", "errors", "skipped", "time"))
                 .extracting(suite::getAttribute)
-                .containsExactly("4", "1", "1", "1", "183.750");
+                .containsExactly("3", "1", "1", "1", "183.750");
         NodeList cases = xml.getElementsByTagName("testcase");
-        assertThat(cases.getLength()).isEqualTo(4);
+        assertThat(cases.getLength()).isEqualTo(3);
         Element failure = (Element) xml.getElementsByTagName("failure").item(0);
         assertThat(failure.getAttribute("message")).isEqualTo("INVALID key <0> & ? is not *linearizable*");
         assertThat(failure.getTextContent())
-                .contains("process 1 read 2", "report: ../etcd-register", "again:  ./faultline run --seed 2");
-        assertThat(((Element) failure.getParentNode()).getAttribute("name")).isEqualTo(SAFE + " --seed 2");
+                .contains(
+                        "The test failed 1 of 2 runs.",
+                        "process 1 read 2",
+                        "report: ../etcd-register",
+                        "again:  ./faultline run --seed 2");
+        assertThat(((Element) failure.getParentNode()).getAttribute("name")).isEqualTo("--system etcd");
         assertThat(xml.getElementsByTagName("error").getLength()).isEqualTo(1);
         assertThat(xml.getElementsByTagName("skipped").getLength()).isEqualTo(1);
     }
@@ -119,11 +138,11 @@ class NightTest {
     void the_summary_says_what_is_new_and_what_is_resolved_and_what_was_not_run() {
         String summary = Summary.of(night("invalid", "invalid"), night("valid", "valid"));
         assertThat(summary)
-                .contains("3 runs of 3 tests: 2 as expected, 1 not. 1 new, 0 ongoing, 1 resolved.")
+                .contains("3 runs of 3 tests: 2 as expected, 1 not. 1 new, 0 ongoing, 1 passed after a failure.")
                 .contains(
-                        "## New failures\n\n- `" + SAFE + "`\n  - seed 2: **INVALID** (expected valid) key \\<0\\> & ")
-                .contains("## Resolved\n\n- `" + STALE + "`\n")
-                .contains("## Not run: the time budget ran out\n\n- `" + LATE + "`")
+                        "## New failures\n\n- `--system etcd`\n  - seed 2: **INVALID** (expected valid) key \\<0\\> & ")
+                .contains("## Passed after a failure\n\n- `--system etcd --option reads=serializable`\n")
+                .contains("## Not run: the time budget ran out\n\n- `--system redis`")
                 .contains("Compared with the nightly run of 2026-11-22T01:00:00Z.")
                 .doesNotContain("Ongoing failures");
     }

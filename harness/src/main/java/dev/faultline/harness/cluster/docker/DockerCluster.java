@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +48,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final List<Node> spares = new CopyOnWriteArrayList<>();
     private final List<SshShell> shells = new CopyOnWriteArrayList<>();
+    private final Map<String, String> testedImages = new ConcurrentHashMap<>();
     private final ProxiedNetwork network;
     private final GuestContainers guests;
     private final Resources resources;
@@ -130,6 +132,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
     @Override
     public void start(Node node, Guest guest, Terms terms) {
         guests.start(node, guest, terms, this);
+        noteImage(node.name(), guest.image());
     }
 
     @Override
@@ -198,6 +201,7 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
     @Override
     public void start(Neighbour neighbour) {
         neighbours.start(neighbour, this, new PublishedPorts(new TreeMap<>()));
+        noteImage(neighbour.name(), neighbour.image());
     }
 
     @Override
@@ -333,7 +337,14 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
 
     @Override
     public Map<String, String> environment() {
-        return containers.environment();
+        Map<String, String> environment = new TreeMap<>(containers.environment());
+        environment.putAll(testedImages);
+        return environment;
+    }
+
+    private void noteImage(String container, String image) {
+        String id = String.valueOf(containers.guestImages().of(image).getId());
+        testedImages.put("container." + container, id.equals(image) ? id : id + " (" + image + ")");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Failure;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -20,17 +19,12 @@ final class Filters {
     private static final int MOST_CHOICES = 100;
     private static final String NOT_EXPECTED = "not expected";
 
-    private final Map<IndexedRun, Failure> failures;
     private final Map<String, Integer> systems;
     private final Map<String, Integer> workloads;
     private final Map<String, Integer> faults;
 
-    /**
-     * @param runs the runs on the page
-     * @param failures the status of each failed run
-     */
-    Filters(List<IndexedRun> runs, Map<IndexedRun, Failure> failures) {
-        this.failures = failures;
+    /** @param runs the runs on the page */
+    Filters(List<IndexedRun> runs) {
         TreeSet<String> systemNames = new TreeSet<>();
         TreeSet<String> workloadNames = new TreeSet<>();
         TreeSet<String> kinds = new TreeSet<>();
@@ -56,20 +50,10 @@ final class Filters {
         if (run.unexpected()) {
             out.append(" v").append(RunState.values().length);
         }
-        Failure failure = failure(run);
-        if (failure != null) {
-            out.append(" v").append(RunState.values().length + 1 + failure.ordinal());
-        }
         append(out, " s", systems.get(run.system()));
         append(out, " w", workloads.get(run.workload()));
         run.faults().keySet().forEach(kind -> append(out, " f", faults.get(kind)));
         return out.toString();
-    }
-
-    /** The run's failure status; null if it had the expected verdict. */
-    @Nullable
-    Failure failure(IndexedRun run) {
-        return failures.get(run);
     }
 
     private static void append(StringBuilder out, String prefix, @Nullable Integer number) {
@@ -101,9 +85,6 @@ final class Filters {
             words.add(state.word());
         }
         words.add(NOT_EXPECTED);
-        for (Failure failure : Failure.values()) {
-            words.add(failure.word() + " failure");
-        }
         return words;
     }
 
@@ -114,7 +95,7 @@ final class Filters {
         choice(html, "verdict", verdicts());
         choice(html, "fault", List.copyOf(faults.keySet()));
         html.open("label", "class", "script", "hidden", "hidden").text("search ");
-        html.empty("input", "type", "search", "id", "f-text", "placeholder", "seed or reason")
+        html.empty("input", "type", "search", "id", "f-text", "placeholder", "test, seed or reason")
                 .close();
         html.leaf("button", "Show all", "type", "button", "id", "f-all", "class", "script", "hidden", "hidden");
         html.leaf("span", Figures.count(rows, "row", "rows"), "id", "f-count", "class", "q", "aria-live", "polite");

@@ -1,12 +1,10 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Failure;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.Block;
 import dev.faultline.harness.report.parts.PageHead;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +14,13 @@ import org.jspecify.annotations.Nullable;
  * One page of the index.
  *
  * @param title the page's heading
+ * @param tests null if the page shows no test history
  * @param pinned runs with unexpected verdicts, which are listed first
- * @param failures the status of every such run, including those on other pages
  * @param rest the other runs, newest first
  * @param served whether the page comes from the server, which also offers each run as a zip file
  */
 record IndexPage(
-        String title,
-        List<IndexedRun> pinned,
-        Map<IndexedRun, Failure> failures,
-        List<IndexedRun> rest,
-        boolean served) {
+        String title, @Nullable TestGrid tests, List<IndexedRun> pinned, List<IndexedRun> rest, boolean served) {
 
     private static final String[] FROM_DISK = {"lang", "en"};
     private static final String[] SERVED = {"lang", "en", "data-served", ""};
@@ -35,20 +29,23 @@ record IndexPage(
     record Other(String file, String name, int runs) {}
 
     /**
-     * @param all the runs for the overall totals and the trends; null on a page of older runs
+     * @param all the runs for the overall totals; null on a page of older runs
      * @param others the pages to link to
      * @param footer the footer's text
      */
     Html draw(@Nullable List<IndexedRun> all, List<Other> others, String footer) {
         List<IndexedRun> here = new ArrayList<>(pinned);
         here.addAll(rest);
-        Filters filters = new Filters(here, failures);
+        Filters filters = new Filters(here);
         String script = PageHead.resource("index.js");
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", served ? SERVED : FROM_DISK);
         String styles = PageHead.resource("report.css") + PageHead.resource("index.css") + filters.style();
         PageHead.draw(html, title, PageHead.icon("#545c65", "F"), script, styles);
         html.open("body").leaf("a", "Skip to the runs", "class", "skip", "href", "#runs");
         html.open("main").leaf("h1", title);
+        if (tests != null) {
+            html.add(new Block("tests", "Tests", tests::draw).draw()).leaf("h2", "Runs");
+        }
         html.leaf("p", totals(all == null ? here : all), "class", "totals", "id", "totals");
         filters.draw(html, here.size());
         html.leaf(
@@ -56,11 +53,11 @@ record IndexPage(
                 "The filters work without JavaScript, but text search and links to a filtered view need it.",
                 "class",
                 "q small");
-        table(html, filters);
+        table(
+                html,
+                filters,
+                all == null ? 0 : all.stream().filter(IndexedRun::unexpected).count());
         others(html, all == null ? "" : "Older: ", others);
-        if (all != null && !all.isEmpty()) {
-            html.add(new Block("trends", "Trends", new RunStrips(all)::draw).draw());
-        }
         html.leaf("footer", footer).close();
         html.open("script").verbatim(script).close();
         return html.close().close();
@@ -93,7 +90,7 @@ record IndexPage(
         return some ? " (" + Figures.count(count - surprises) + " expected)" : "";
     }
 
-    private void table(Html html, Filters filters) {
+    private void table(Html html, Filters filters, long unexpected) {
         html.open("table", "class", "stackable runs", "id", "runs")
                 .open("thead")
                 .open("tr");
@@ -103,26 +100,15 @@ record IndexPage(
         }
         html.close().close();
         if (!pinned.isEmpty()) {
-            String shown = pinned.size() == failures.size()
-                    ? Figures.count(failures.size())
-                    : "the first " + Figures.ratio(pinned.size(), failures.size());
-            body(html, filters, "pinned", "Unexpected verdicts: " + shown + " (" + byFailure() + ")", pinned);
+            String shown = pinned.size() == unexpected
+                    ? Figures.count(unexpected)
+                    : "the newest " + Figures.ratio(pinned.size(), unexpected);
+            body(html, filters, "pinned", "Unexpected verdicts: " + shown, pinned);
         }
         if (!rest.isEmpty()) {
             body(html, filters, "rest", pinned.isEmpty() ? "" : "Other runs, newest first", rest);
         }
         html.close();
-    }
-
-    private String byFailure() {
-        List<String> parts = new ArrayList<>();
-        for (Failure failure : Failure.values()) {
-            int count = Collections.frequency(failures.values(), failure);
-            if (count > 0) {
-                parts.add(Figures.count(count) + " " + failure.word());
-            }
-        }
-        return String.join(", ", parts);
     }
 
     private static void body(Html html, Filters filters, String id, String name, List<IndexedRun> runs) {

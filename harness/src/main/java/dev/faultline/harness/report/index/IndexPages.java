@@ -1,12 +1,11 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Failure;
+import dev.faultline.harness.store.internal.TestHistory;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,21 +26,13 @@ public final class IndexPages {
     private IndexPages() {}
 
     /** Every page by its file name. */
-    public static Map<String, String> of(List<IndexedRun> runs, Instant now, boolean served) {
-        Map<IndexedRun, Failure> failures = Failure.among(
-                runs,
-                run -> String.valueOf(run.configuration()),
-                run -> run.state().judged(),
-                IndexedRun::unexpected);
-        List<IndexedRun> pinned = failures.keySet().stream()
-                .sorted(Comparator.<IndexedRun, Boolean>comparing(run -> failures.get(run) == Failure.RESOLVED)
-                        .thenComparing(IndexedRun.NEWEST_FIRST))
-                .limit(MOST_PINNED)
-                .toList();
+    public static Map<String, String> of(List<IndexedRun> runs, TestHistory history, Instant now, boolean served) {
+        List<IndexedRun> pinned =
+                runs.stream().filter(IndexedRun::unexpected).limit(MOST_PINNED).toList();
         Set<IndexedRun> left = new LinkedHashSet<>(runs);
         left.removeAll(new LinkedHashSet<>(pinned));
         List<IndexedRun> rest = List.copyOf(left);
-        Filters widest = new Filters(runs, failures);
+        Filters widest = new Filters(runs);
         int newest = fitting(
                 rest, pinned.stream().mapToInt(run -> bytes(run, widest)).sum(), pinned.size(), widest);
 
@@ -52,7 +43,7 @@ public final class IndexPages {
             String title = "Runs of " + name;
             pages.put(
                     file,
-                    new IndexPage(title, List.of(), failures, month, served)
+                    new IndexPage(title, null, List.of(), month, served)
                             .draw(
                                     null,
                                     List.of(new IndexPage.Other("index.html", "The newest runs", 0)),
@@ -60,11 +51,17 @@ public final class IndexPages {
                             .toString());
             others.add(0, new IndexPage.Other(file, name, month.size()));
         });
+        TestGrid grid = new TestGrid(history, runs);
         String drawn = "Faultline generated this page from the stored runs at " + IndexRow.minute(now)
-                + " UTC. It makes no network requests. All times are UTC. Each run is compared with the runs that have the same options and faults, whatever their seeds. A failure is new if the previous run did not fail, ongoing if the previous run failed too, and resolved if a later run did not fail. A dash means that a figure was not measured or does not apply.";
+                + " UTC. It makes no network requests. All times are UTC. A dash means that a figure was not measured or does not apply.";
         pages.put(
                 "index.html",
-                new IndexPage("Runs", pinned, failures, rest.subList(0, newest), served)
+                new IndexPage(
+                                grid.isEmpty() ? "Runs" : "Tests",
+                                grid.isEmpty() ? null : grid,
+                                pinned,
+                                rest.subList(0, newest),
+                                served)
                         .draw(runs, others, drawn)
                         .toString());
         return pages;

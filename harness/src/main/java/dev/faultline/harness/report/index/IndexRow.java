@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Failure;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -25,6 +24,7 @@ final class IndexRow {
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final int NAME_CHARS = 40;
+    private static final int TEST_CHARS = 240;
     private static final int MOST_KINDS = 12;
 
     private IndexRow() {}
@@ -43,14 +43,12 @@ final class IndexRow {
         } else if (run.unexpected() && run.expect() != null) {
             html.leaf("small", "expected " + Shown.cut(run.expect(), NAME_CHARS));
         }
-        Failure failure = filters.failure(run);
-        if (failure != null) {
-            html.leaf("small", failure.word());
+        html.close();
+        html.open("td", "data-l", "reason", "class", "rs").leaf("a", run.sentence(), "href", run.link());
+        if (!run.test().isEmpty()) {
+            html.leaf("small", Shown.cut(run.test(), TEST_CHARS));
         }
         html.close();
-        html.open("td", "data-l", "reason", "class", "rs")
-                .leaf("a", run.sentence(), "href", run.link())
-                .close();
         html.open("td", "data-l", "tested").open("span").text(Shown.cut(run.system(), NAME_CHARS));
         html.leaf("small", Shown.cut(run.workload(), NAME_CHARS)).close().close();
         faults(html, run);

@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Configuration;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -10,18 +9,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run as the index shows it.
+ * A run or a hunt as the index shows it.
  *
  * @param folder relative to the results directory, with forward slashes
  * @param expect the verdict that was expected; null if none was given, which means valid
  * @param sentence the verdict's reason, or what the run lacks
- * @param configuration null when it is not recorded
- * @param version of the system; empty when it is not recorded
+ * @param test the name of its test; empty if it has none
  * @param seed null when it is not recorded
  * @param faults how many of each kind
  * @param unproved how many of the faults have no proof
  * @param measured what was measured; none when the run is not over
- * @param hasReport whether its report can be linked to
+ * @param page the file in its folder that explains the verdict; empty if there is none
  */
 record IndexedRun(
         String folder,
@@ -31,13 +29,12 @@ record IndexedRun(
         String sentence,
         String system,
         String workload,
-        @Nullable Configuration configuration,
-        String version,
+        String test,
         @Nullable Long seed,
         Map<String, Integer> faults,
         int unproved,
         Measured measured,
-        boolean hasReport) {
+        String page) {
     static final Comparator<IndexedRun> NEWEST_FIRST = Comparator.comparing(IndexedRun::started)
             .reversed()
             .thenComparing(IndexedRun::folder, Comparator.reverseOrder());
@@ -56,7 +53,6 @@ record IndexedRun(
      *     a lower bound
      * @param lost acknowledged writes known to be lost; null if not measured
      * @param lostExactly false if more may have been lost
-     * @param p99Millis the slowest function's p99 latency of successful operations
      * @param durationNanos how long operations ran, as far as recorded
      */
     record Measured(
@@ -65,9 +61,8 @@ record IndexedRun(
             boolean recovered,
             @Nullable Long lost,
             boolean lostExactly,
-            @Nullable Double p99Millis,
             @Nullable Long durationNanos) {
-        static final Measured NOTHING = new Measured(null, null, true, null, true, null, null);
+        static final Measured NOTHING = new Measured(null, null, true, null, true, null);
     }
 
     /** Whether the verdict is unexpected, which includes a pass where a failure was expected. */
@@ -83,13 +78,9 @@ record IndexedRun(
         return state.word().equals(expect == null ? RunState.VALID.word() : expect);
     }
 
-    String test() {
-        return system + " " + workload;
-    }
-
     /** The report at the place that explains the verdict, relative to the index; the folder where there is no report. */
     String link() {
-        return "./" + encoded(folder) + (hasReport ? "/report.html#why" : "/");
+        return "./" + encoded(folder) + "/" + page;
     }
 
     /** Percent-encodes a path, so that it cannot name a scheme or a host, or escape the attribute. */

@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.Configuration;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunReader;
@@ -9,6 +8,8 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.internal.RunLabel;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -61,10 +62,37 @@ public final class RunScan {
     record Proof(boolean proved) {}
 
     /** {@code verdict.json} without the counterexample. */
-    record Verdict(String verdict, String sentence, Map<String, Counts> operations) {}
+    record Verdict(
+            String verdict,
+            String sentence,
+            Map<String, Counts> operations,
+            @Nullable List<Found> findings) {
+        /** The lost writes that the workload's checker counted, if it counts them. */
+        @Nullable
+        Long lost() {
+            return findings != null
+                            && !findings.isEmpty()
+                            && !findings.get(0).verdict().equals("unknown")
+                            && findings.get(0).details().get("lost") instanceof Number lost
+                    ? lost.longValue()
+                    : null;
+        }
+    }
+
+    /** The totals of {@code hunt.json}. */
+    record Hunt(
+            String system,
+            long seed,
+            String verdict,
+            String sentence,
+            double seconds,
+            Map<String, Tally> workloads,
+            Map<String, Integer> faultsProved) {}
+
+    record Tally(long ok) {}
 
     /** The parts of {@code metrics.json} that summarize a run. */
-    record Metrics(Map<String, Map<String, Double>> okLatencyMillis, List<UnderFault> recovery) {}
+    record Metrics(List<UnderFault> recovery) {}
 
     record UnderFault(
             @Nullable Recovered rto,
@@ -111,6 +139,9 @@ public final class RunScan {
         RunFolder folder = new RunFolder(path);
         TestRecord test = null;
         try {
+            if (Files.exists(path.resolve("hunt.json"))) {
+                return hunt(folder);
+            }
             if (!Files.exists(folder.test())) {
                 return modifiedLately(path)
                         ? unread(
@@ -152,21 +183,58 @@ public final class RunScan {
             state = RunState.NOT_JUDGED;
             sentence = "the run ended before it was checked; ./faultline analyze checks what it recorded";
         }
+        RunLabel label = label(folder);
         return new IndexedRun(
                 relative(folder.path()),
                 started(folder.path(), test),
                 state,
-                test.expect(),
+                label.accepted() == null ? test.expect() : label.accepted(),
                 Shown.cut(sentence, SENTENCE_CHARS),
                 test.system(),
                 test.workload(),
-                Configuration.of(test),
-                test.version() == null ? "" : test.version(),
+                label.test(),
                 test.seed(),
                 kinds,
                 verdict == null ? 0 : unproved,
                 verdict == null ? IndexedRun.Measured.NOTHING : measured(folder, test, faults, verdict),
-                Files.exists(folder.report()));
+                page(folder));
+    }
+
+    private IndexedRun hunt(RunFolder folder) throws IOException {
+        Path file = folder.path().resolve("hunt.json");
+        Hunt hunt = read(file, Hunt.class);
+        RunState state = RunState.of(VerdictSign.of(hunt.verdict()));
+        if (state == RunState.UNKNOWN
+                && Files.exists(folder.path().resolve("unfinished"))
+                && (modifiedLately(file) || written(folder))) {
+            state = RunState.RUNNING;
+        }
+        Map<String, Integer> faults = new TreeMap<>(hunt.faultsProved());
+        faults.values().removeIf(count -> count == 0);
+        long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
+        return new IndexedRun(
+                relative(folder.path()),
+                started(folder.path(), null),
+                state,
+                null,
+                Shown.cut(hunt.sentence(), SENTENCE_CHARS),
+                String.valueOf(hunt.system()),
+                "hunt",
+                label(folder).test(),
+                hunt.seed(),
+                faults,
+                0,
+                new IndexedRun.Measured(ok, null, true, null, true, (long) (hunt.seconds() * 1e9)),
+                "hunt.html");
+    }
+
+    private static RunLabel label(RunFolder folder) throws IOException {
+        Path file = RunLabel.file(folder);
+        return Files.exists(file) ? read(file, RunLabel.class) : new RunLabel("", null);
+    }
+
+    private static String page(RunFolder folder) {
+        return Files.exists(folder.report()) ? "report.html#why" : "";
     }
 
     private static IndexedRun.Measured measured(RunFolder folder, TestRecord test, Faults faults, Verdict verdict)
@@ -177,9 +245,8 @@ public final class RunScan {
         for (Fault fault : faults.faults()) {
             end = Math.max(end, fault.healEnd() == null ? fault.injectStart() : fault.healEnd());
         }
-        Metrics metrics = Files.exists(folder.metrics())
-                ? read(folder.metrics(), Metrics.class)
-                : new Metrics(Map.of(), List.of());
+        Metrics metrics =
+                Files.exists(folder.metrics()) ? read(folder.metrics(), Metrics.class) : new Metrics(List.of());
         List<Recovered> recoveries = metrics.recovery().stream()
                 .map(fault -> fault.rto() == null ? fault.recovery() : fault.rto())
                 .filter(Objects::nonNull)
@@ -198,21 +265,11 @@ public final class RunScan {
                 verdict.operations().values().stream().mapToLong(Counts::ok).sum(),
                 longest(recoveries),
                 (recovery == null || recoveredAt != null) && recoveries.stream().allMatch(r -> r.nanos() != null),
-                losses.isEmpty() ? null : losses.stream().mapToLong(Loss::lost).sum(),
+                losses.isEmpty()
+                        ? verdict.lost()
+                        : Long.valueOf(losses.stream().mapToLong(Loss::lost).sum()),
                 losses.size() == metrics.recovery().size() && losses.stream().allMatch(Loss::exact),
-                slowest(metrics),
                 recoveredAt == null ? end : Math.max(end, recoveredAt));
-    }
-
-    private static @Nullable Double slowest(Metrics metrics) {
-        Double slowest = null;
-        for (Map<String, Double> function : metrics.okLatencyMillis().values()) {
-            Double p99 = function.get("p99.0");
-            if (p99 != null && (slowest == null || p99 > slowest)) {
-                slowest = p99;
-            }
-        }
-        return slowest;
     }
 
     private static @Nullable Long longest(List<Recovered> recoveries) {
@@ -237,13 +294,12 @@ public final class RunScan {
                 Shown.cut(why, SENTENCE_CHARS),
                 test != null ? test.system() : name(named),
                 test != null ? test.workload() : "",
-                test == null ? null : Configuration.of(test),
                 "",
                 test == null ? null : test.seed(),
                 Map.of(),
                 0,
                 IndexedRun.Measured.NOTHING,
-                Files.exists(new RunFolder(path).report()));
+                page(new RunFolder(path)));
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

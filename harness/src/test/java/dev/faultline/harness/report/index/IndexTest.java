@@ -2,7 +2,6 @@ package dev.faultline.harness.report.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.report.Configuration;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.RunMemory;
@@ -12,6 +11,8 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
+import dev.faultline.harness.store.internal.RunLabel;
+import dev.faultline.harness.store.internal.TestHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -120,13 +121,29 @@ class IndexTest {
     }
 
     @Test
-    void failures_are_told_apart_as_new_ongoing_and_resolved() throws Exception {
+    void a_later_pass_does_not_resolve_a_failure() throws Exception {
         stored("2026-11-22T10.00.00", "invalid", "lost", null);
-        assertThat(text()).contains("Unexpected verdicts: 1 (1 new)");
-        stored("2026-11-22T11.00.00", "unknown", "not proved", null);
-        assertThat(text()).contains("Unexpected verdicts: 2 (2 ongoing)");
         stored("2026-11-22T12.00.00", "valid", "fine", null);
-        assertThat(text()).contains("Unexpected verdicts: 2 (2 resolved)");
+        assertThat(text()).contains("Unexpected verdicts: 1").doesNotContain("resolved");
+    }
+
+    @Test
+    void a_run_names_its_test_and_is_expected_if_that_test_passed() throws Exception {
+        Json.write(
+                RunLabel.file(stored("2026-11-22T10.00.00", "invalid", "lost", null)),
+                new RunLabel("ShopIT#losesOrders", "invalid"));
+        assertThat(text()).contains("ShopIT#losesOrders", "1 invalid (1 expected)");
+    }
+
+    @Test
+    void lost_writes_are_shown_without_faults() throws Exception {
+        VerdictRecord.Found found = new VerdictRecord.Found("set", "invalid", "", Map.of("lost", 11));
+        Json.write(
+                begun("2026-11-22T10.00.00", null).verdict(),
+                new VerdictRecord("invalid", "some are gone", List.of(), List.of(found), List.of(), Map.of(), 5));
+        assertThat(cells("some are gone"))
+                .element(IndexRow.COLUMNS.indexOf("lost writes"))
+                .isEqualTo("11");
     }
 
     @Test
@@ -184,7 +201,7 @@ class IndexTest {
         for (int i = 0; i < 10_000; i++) {
             runs.add(run(i));
         }
-        Map<String, String> pages = IndexPages.of(runs, NOW, false);
+        Map<String, String> pages = IndexPages.of(runs, new TestHistory(List.of()), NOW, false);
         assertThat(pages).hasSizeGreaterThan(5);
         pages.forEach((name, html) ->
                 assertThat(html.getBytes(StandardCharsets.UTF_8)).as(name).hasSizeLessThan(2_000_000));
@@ -204,13 +221,12 @@ class IndexTest {
                 "5,657 operations on 12 keys were linearizable through a kill, a cut and a pause, all proved",
                 "etcd",
                 "register",
-                Configuration.of(SyntheticRun.test("linearizable", null)),
-                "3.4.23",
+                "--system etcd",
                 (long) i,
                 Map.of("partition", 3, "kill", 2, "slow", 1),
                 0,
-                new IndexedRun.Measured(5657L, 1_460_000_000L, true, 0L, true, 63.0, 61_000_000_000L),
-                true);
+                new IndexedRun.Measured(5657L, 1_460_000_000L, true, 0L, true, 61_000_000_000L),
+                "report.html#why");
     }
 
     @Test

@@ -14,7 +14,6 @@ public final class MarkdownReport {
 
     private static final int CASES_MAX = 20;
     private static final int DETAILS_MAX = 12;
-    private static final List<Status> ORDER = List.of(Status.FAILED, Status.ERROR, Status.PASSED, Status.SKIPPED);
     private static final Pattern BACKTICKS = Pattern.compile("`+");
 
     private MarkdownReport() {}
@@ -23,7 +22,7 @@ public final class MarkdownReport {
     public static String of(String command, List<TestCase> cases) {
         StringBuilder text = new StringBuilder(BEGINNING + command + ": " + totals(cases) + "\n");
         cases.stream()
-                .sorted(Comparator.comparingInt(test -> ORDER.indexOf(test.status())))
+                .sorted(Comparator.comparingInt(test -> TestCase.WORST_FIRST.indexOf(test.status())))
                 .limit(CASES_MAX)
                 .forEach(test -> append(text, test));
         if (cases.size() > CASES_MAX) {
@@ -34,7 +33,7 @@ public final class MarkdownReport {
 
     private static String totals(List<TestCase> cases) {
         List<String> parts = new ArrayList<>();
-        for (Status status : ORDER) {
+        for (Status status : TestCase.WORST_FIRST) {
             long count = TestCase.count(cases, status);
             if (count > 0) {
                 parts.add(count + " " + word(status));
@@ -63,7 +62,7 @@ public final class MarkdownReport {
     }
 
     /** A code span whose delimiter is longer than any run of backticks in the text. */
-    private static String code(String text) {
+    public static String code(String text) {
         int longest = BACKTICKS
                 .matcher(text)
                 .results()

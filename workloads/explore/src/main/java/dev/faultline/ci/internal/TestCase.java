@@ -1,8 +1,12 @@
 package dev.faultline.ci.internal;
 
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * One result for a CI server: a run, a hunt or a checked file.
@@ -23,6 +27,9 @@ public record TestCase(
         String command,
         double seconds)
         implements Serializable {
+
+    static final List<Status> WORST_FIRST = List.of(Status.FAILED, Status.ERROR, Status.PASSED, Status.SKIPPED);
+    private static final int FAILURES_MAX = 10;
 
     /** How a CI server counts a test case. */
     public enum Status {
@@ -58,6 +65,39 @@ public record TestCase(
 
     public TestCase named(String other) {
         return new TestCase(other, status, headline, details, figures, report, command, seconds);
+    }
+
+    /**
+     * Merges the runs of each test into one case, which shows the worst of them. Some CI servers keep only the first of several
+     * cases with the same name.
+     */
+    public static List<TestCase> byName(List<TestCase> runs) {
+        return runs.stream()
+                .collect(Collectors.groupingBy(TestCase::name, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> same.size() == 1 ? same.get(0) : merged(same))
+                .toList();
+    }
+
+    private static TestCase merged(List<TestCase> runs) {
+        List<TestCase> sorted = runs.stream()
+                .sorted(Comparator.comparingInt(run -> WORST_FIRST.indexOf(run.status)))
+                .toList();
+        TestCase worst = sorted.get(0);
+        long failed = count(runs, Status.FAILED) + count(runs, Status.ERROR);
+        long skipped = count(runs, Status.SKIPPED);
+        List<String> details = new ArrayList<>();
+        details.add("The test failed " + failed + " of " + runs.size() + " runs"
+                + (skipped == 0 ? "." : "; " + skipped + " did not count."));
+        details.addAll(worst.details);
+        sorted.stream()
+                .limit(Math.min(failed, FAILURES_MAX))
+                .skip(1)
+                .forEach(run -> details.add("Another run: " + run.headline + " " + run.report));
+        double seconds = runs.stream().mapToDouble(TestCase::seconds).sum();
+        return new TestCase(
+                worst.name, worst.status, worst.headline, details, worst.figures, worst.report, worst.command, seconds);
     }
 
     static long count(List<TestCase> cases, Status status) {

@@ -7,6 +7,7 @@ import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
@@ -21,7 +22,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ public final class Hunt {
     private static final int CRASHES_AT_START_MAX = 3;
 
     private final Scope scope;
+    private final Map<String, String> images = new ConcurrentHashMap<>();
     private final Planner planner;
     private final Limits limits;
     private final Findings findings;
@@ -136,6 +140,11 @@ public final class Hunt {
     /** The real time for which clients have run so far. */
     public double loadSeconds() {
         return turns.loadSeconds();
+    }
+
+    /** The ID of each service's image, from the first round that had the service. */
+    public Map<String, String> images() {
+        return Map.copyOf(images);
     }
 
     private synchronized boolean mayPlan() throws InterruptedException {
@@ -263,6 +272,7 @@ public final class Hunt {
             turns.end(entry.round.number());
             try {
                 checked(entry, RoundResult.of(entry.round, outcome, folder, scope), outcome);
+                ResultRecorder.images(folder).forEach(images::putIfAbsent);
             } finally {
                 entry.round.search().over(test, folder, outcome);
             }

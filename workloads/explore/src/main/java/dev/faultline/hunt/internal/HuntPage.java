@@ -20,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record HuntPage(Path folder) {
     private static final String WRAPS = "overflow-wrap:anywhere";
-    private static final String TERMS = "A hunt runs many short tests, called rounds. A round is conclusive if some"
-            + " operations succeeded and its workload's checker came to a result. A round's style is the way in which it"
-            + " injects faults. A fault is proved if Faultline measured that it took effect.";
+    private static final String UNFINISHED = "unfinished";
+    private static final int HEADLINE_CHARS = 160;
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH.mm.ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -65,8 +65,23 @@ public record HuntPage(Path folder) {
         return folder.resolve("hunt.html");
     }
 
-    /** Writes or replaces both files. */
+    /** Writes the state of a hunt that goes on, and a file by which the index knows that. */
+    public void writeUnfinished(HuntRecord hunt) {
+        TextFiles.write(folder.resolve(UNFINISHED), "");
+        replace(hunt.unfinished());
+    }
+
+    /** Writes the final result. */
     public void write(HuntRecord hunt) {
+        replace(hunt);
+        try {
+            Files.deleteIfExists(folder.resolve(UNFINISHED));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void replace(HuntRecord hunt) {
         Json.write(folder.resolve("hunt.json"), hunt);
         String text = PlainPage.draw(
                 "Hunt: " + hunt.system(), hunt.verdict(), "Faultline " + Version.number(), html -> draw(html, hunt));
@@ -74,11 +89,20 @@ public record HuntPage(Path folder) {
     }
 
     private void draw(Html html, HuntRecord hunt) {
+        boolean isLong = hunt.sentence().length() > HEADLINE_CHARS;
+        String headline = isLong
+                ? hunt.sentence().substring(0, HEADLINE_CHARS).replaceFirst("\\s+\\S*$", "") + " …"
+                : hunt.sentence();
         PlainPage.sign(html.open("p", "class", "totals", "style", WRAPS), hunt.verdict())
-                .text(" " + hunt.sentence())
+                .text(" " + headline)
                 .close();
+        if (isLong) {
+            html.open("details")
+                    .leaf("summary", "The whole reason")
+                    .leaf("p", hunt.sentence(), "style", WRAPS)
+                    .close();
+        }
         html.leaf("p", HuntText.time(hunt) + ".", "class", "q");
-        html.leaf("p", TERMS, "class", "q");
         command(html, hunt.command());
         hunt.findings().forEach(finding -> finding(html, finding, hunt));
         List<String> known = HuntText.known(hunt);
@@ -87,15 +111,7 @@ public record HuntPage(Path folder) {
             known.forEach(line -> html.leaf("p", line, "style", WRAPS));
             html.close();
         }
-        tallies(html, "Workloads", "workload", hunt.workloads());
-        tallies(html, "Styles", "style", hunt.styles());
-        PlainPage.table(section(html, "Faults"), true, "fault", "#proved");
-        hunt.faultsProved().forEach((word, count) -> {
-            if (count > 0) {
-                number(row(html, "fault", word), "proved", count).close();
-            }
-        });
-        html.close().close().close();
+        covered(html, hunt);
         crashPoints(html, hunt);
         section(html, "Not covered");
         hunt.notCovered().forEach(line -> html.leaf("p", line, "class", "q"));
@@ -147,16 +163,28 @@ public record HuntPage(Path folder) {
         html.close();
     }
 
-    private static void tallies(Html html, String heading, String column, Map<String, Tally> tallies) {
-        PlainPage.table(section(html, heading), true, column, "#rounds", "#conclusive", "#ok");
+    private static void covered(Html html, HuntRecord hunt) {
+        PlainPage.table(section(html, "Covered"), true, "tested", "#rounds", "#conclusive", "#ok");
+        tallies(html, "workload", hunt.workloads());
+        tallies(html, "style", hunt.styles());
+        String faults = hunt.faultsProved().entrySet().stream()
+                .filter(fault -> fault.getValue() > 0)
+                .map(fault -> String.format(Locale.ROOT, "%s ×\u00a0%,d", fault.getKey(), fault.getValue()))
+                .collect(Collectors.joining(", "));
+        html.close()
+                .close()
+                .leaf("p", "Proved faults: " + (faults.isEmpty() ? "none" : faults) + ".")
+                .close();
+    }
+
+    private static void tallies(Html html, String kind, Map<String, Tally> tallies) {
         tallies.forEach((name, tally) -> {
             if (tally.rounds() > 0) {
-                number(row(html, column, name), "rounds", tally.rounds());
+                number(row(html, "tested", kind + " " + name), "rounds", tally.rounds());
                 number(html, "conclusive", tally.conclusive());
                 number(html, "ok", tally.ok()).close();
             }
         });
-        html.close().close().close();
     }
 
     private void round(Html html, RoundResult round) {

@@ -37,6 +37,27 @@ public record HuntRecord(
         @Nullable Points crashPoints,
         List<RoundResult> rounds) {
 
+    /** This record for a hunt that goes on. It is never valid, because a hunt that is killed leaves it behind. */
+    HuntRecord unfinished() {
+        return new HuntRecord(
+                system,
+                seed,
+                verdict.equals("valid") ? "unknown" : verdict,
+                "the hunt has not finished; so far, " + sentence,
+                command,
+                seconds,
+                loadShare,
+                workloads,
+                styles,
+                faultsProved,
+                notCovered,
+                finding,
+                findings,
+                symptoms,
+                crashPoints,
+                rounds);
+    }
+
     /** The crash points that the rounds have seen under load, and those of them at which a trap has sprung. */
     public record Points(List<String> seen, List<String> tried) {}
 

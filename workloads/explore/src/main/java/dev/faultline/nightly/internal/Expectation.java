@@ -2,13 +2,12 @@ package dev.faultline.nightly.internal;
 
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.internal.Symptoms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * What the notes of a matrix row expect of a run, beyond {@code --expect}.
  *
- * @param symptom what the explanation of a violation must contain
+ * @param symptom matches one of the {@link Symptoms} of a violation, or a part of its explanation
  * @param tries how many runs may search for that violation
  * @param stall a log line that identifies a known stall of the product
  */
@@ -35,21 +34,16 @@ public record Expectation(Optional<Pattern> symptom, int tries, Optional<Pattern
     public boolean missesSymptom(VerdictRecord verdict) {
         return symptom.isPresent()
                 && !(verdict.verdict().equals("invalid")
-                        && Stream.concat(Stream.of(verdict.sentence()), verdict.story().stream())
-                                .anyMatch(symptom.get().asPredicate()));
+                        && (Symptoms.of(verdict).stream().anyMatch(symptom.get().asMatchPredicate())
+                                || Stream.concat(Stream.of(verdict.sentence()), verdict.story().stream())
+                                        .anyMatch(symptom.get().asPredicate())));
     }
 
     /** Whether the data is valid, nothing but a lack of progress made the run unknown, and a node logged the declared stall. */
     public boolean isKnownStall(VerdictRecord verdict, RunFolder run) {
-        // A busy machine is listed beside other causes, and never changes a verdict itself.
-        List<String> causes = verdict.causes().stream()
-                .map(Reason::code)
-                .filter(code -> !code.equals("cpu-starved"))
-                .toList();
         return stall.isPresent()
                 && verdict.verdict().equals("unknown")
-                && !causes.isEmpty()
-                && STALLS.containsAll(causes)
+                && STALLS.containsAll(Symptoms.orCauses(verdict))
                 && verdict.findings().get(0).verdict().equals("valid")
                 && isLogged(stall.get(), run.logs());
     }

@@ -98,7 +98,8 @@ public final class ReportOptions {
         }
     }
 
-    private void write(String command, String began, List<TestCase> cases) {
+    private void write(String command, String began, List<TestCase> runs) {
+        List<TestCase> cases = TestCase.byName(runs);
         if (junit != null) {
             write("--junit", junit, JUnitReport.of("faultline " + command, began, cases));
         }

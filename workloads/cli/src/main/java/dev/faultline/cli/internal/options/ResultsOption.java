@@ -13,7 +13,8 @@ public final class ResultsOption {
     @Option(
             names = "--results",
             paramLabel = "DIR",
-            description = "The directory of stored runs. Default: results in the project's root.")
+            description = "The directory of stored runs. Default: results in the current directory, or in the"
+                    + " clone if you run Faultline from its sources.")
     public @Nullable Path given;
 
     /** The folder given, or {@code results} at the top of the project. */

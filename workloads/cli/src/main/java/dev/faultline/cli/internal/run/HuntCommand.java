@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.ci.ReportOptions;
+import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
@@ -250,8 +251,11 @@ public final class HuntCommand implements Callable<Integer> {
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
         HuntTests tests = new HuntTests(() -> commonOptions(source), source, results.writable());
         Test sample = scope.sample(tests, chosen); // rejects what all rounds would reject
-        return new HuntSession(scope, tests, classPath, chosen, command(resolved, chosen), limits, findings)
-                .execute(sample, shrinking, cases);
+        String command = command(resolved, chosen);
+        String name = TestName.of(
+                List.of("hunt"), Objects.requireNonNull(spec).commandLine().getParseResult(), command);
+        return new HuntSession(scope, tests, classPath, chosen, command, limits, findings)
+                .execute(name, sample, shrinking, cases);
     }
 
     private Hunt.Limits limits(boolean simulated) {

@@ -8,10 +8,11 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.option.Amounts;
-import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Version;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -89,9 +90,11 @@ final class HuntSession {
     }
 
     /** Hunts, and returns the exit code. Ctrl-C stops the rounds and still prints the result. */
-    int execute(Test sample, Duration shrinkTime, Consumer<TestCase> cases) throws InterruptedException {
+    int execute(String name, Test sample, Duration shrinkTime, Consumer<TestCase> cases) throws InterruptedException {
         console.sentence(
                 "Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntText.headline(scope));
+        ResultRecorder history = ResultRecorder.begin(results, "hunt");
+        page.writeUnfinished(coverage.record(seed.value(), command, 0, null, List.of()));
         Provider provider = tests.source().ready(scope.system().image(sample.options()), console);
         Logging.to(page.log());
         return Interrupted.byCtrlC(console, hunt::stop, () -> {
@@ -106,7 +109,10 @@ final class HuntSession {
                         example.getKey(), example.getValue(), provider, shrinkTime.dividedBy(examples.size())));
             }
             HuntRecord record = record(found);
-            cases.accept(testCase(record));
+            cases.accept(testCase(name, record));
+            page.write(record);
+            history.add(name, scope.system(), ending(record), hunt.images());
+            history.publish();
             return finish(record);
         });
     }
@@ -131,7 +137,7 @@ final class HuntSession {
         }
         if (round.violated() || clock.nanos() - writtenAt > NANOS_BETWEEN_WRITES) {
             writtenAt = clock.nanos();
-            page.write(record(findings.examples().entrySet().stream()
+            page.writeUnfinished(record(findings.examples().entrySet().stream()
                     .map(example -> coverage.finding(example.getKey().round(), example.getValue()))
                     .toList()));
         }
@@ -202,12 +208,21 @@ final class HuntSession {
                 run.path().toString(), Json.read(run.test(), TestRecord.class).command());
     }
 
-    private TestCase testCase(HuntRecord record) {
+    private Ending ending(HuntRecord record) {
+        List<String> symptoms = record.verdict().equals("unknown")
+                ? List.of(Symptoms.folded(record.sentence()))
+                : record.findings().stream()
+                        .flatMap(finding -> finding.symptoms().stream())
+                        .toList();
+        return new Ending(record.verdict(), record.verdict().equals("valid"), symptoms, record.seed(), page.folder());
+    }
+
+    private TestCase testCase(String name, HuntRecord record) {
         Finding finding = record.finding();
         String again = finding == null ? command : ResultsOption.addedTo(finding.shortestCommand(), results);
         String headline = TestCase.headline(record.verdict(), record.sentence());
         return new TestCase(
-                "hunt on " + record.system() + ", seed " + record.seed(),
+                name,
                 TestCase.Status.of(record.verdict(), "valid"),
                 headline,
                 HuntText.result(record, limits.keepGoing()).stream()
@@ -236,8 +251,6 @@ final class HuntSession {
     }
 
     private int finish(HuntRecord record) {
-        page.write(record);
-        Index.refresh(results, clock.wall());
         console.line("");
         Finding finding = record.finding();
         boolean neverRan =

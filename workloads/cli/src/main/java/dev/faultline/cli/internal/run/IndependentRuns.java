@@ -25,6 +25,7 @@ final class IndependentRuns {
     private final Map<List<Object>, Provider> providers = new HashMap<>();
     private final Path results;
     private final Console console;
+    private final Console preparation;
 
     /** How a run ended. */
     sealed interface End {}
@@ -36,6 +37,12 @@ final class IndependentRuns {
     record Crashed(String why) implements End {}
 
     IndependentRuns(Path results, Console console) {
+        this(results, console, console);
+    }
+
+    /** @param preparation shows the images that are built before a run */
+    IndependentRuns(Path results, Console console, Console preparation) {
+        this.preparation = preparation;
         this.results = results;
         this.console = console;
     }
@@ -54,7 +61,7 @@ final class IndependentRuns {
             Optional<String> image = asked.system().image(asked.options());
             Provider provider = providers.computeIfAbsent(
                     List.of(source.name(), options.hosts.words(), asked.system().ownProvider(), image),
-                    any -> source.ready(image, console));
+                    any -> source.ready(image, preparation));
             if (Interrupted.isEnding()) {
                 return new Crashed("interrupted before the run started");
             }

@@ -8,36 +8,37 @@ import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.run.NightlyTests.Entry;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.report.Failure;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
-import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestTrack.Problem;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Budget;
-import dev.faultline.nightly.JUnitXml;
 import dev.faultline.nightly.Night;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
 import dev.faultline.nightly.SimulatedPart;
-import dev.faultline.nightly.Summary;
+import dev.faultline.nightly.internal.NightFiles;
 import dev.faultline.sim.SimulationProvider;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepExecutor;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,15 +49,17 @@ import picocli.CommandLine.Option;
         name = "nightly",
         description = {
             "Runs a test matrix with new seeds until the time is up.",
-            "A test matrix is a list of tests, each with its expected verdict. The command compares the results with"
-                    + " those of the previous nightly run. It writes nightly.json, junit.xml and summary.md to"
-                    + " nightly/ in the results directory, and updates the index page of all runs.",
-            "It exits with 0 if every run had its expected verdict, with 2 if a run was unknown or --budget was too"
-                    + " short for any run, and with 1 otherwise."
+            "A test matrix is a list of tests, each with its expected verdict. The command adds the results to"
+                    + " test-history.jsonl in the results directory, and compares them with the earlier ones there. After"
+                    + " each run, it updates nightly.json, junit.xml and summary.md in nightly/.",
+            "It exits with 1 if a run was unexpectedly valid or invalid. Otherwise it exits with 2 if a run crashed or was"
+                    + " unexpectedly unknown, or if --budget was too short for any run, and else with 0."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class NightlyCommand implements Callable<Integer> {
+    private static final int SECONDS_BETWEEN_WRITES = 30;
+    private static final int FAILURES_MAX = 3;
 
     @Option(
             names = "--budget",
@@ -70,7 +73,7 @@ public final class NightlyCommand implements Callable<Integer> {
             names = "--matrix",
             paramLabel = "FILE",
             description = "A file with one test per line. Each line holds options of the run command, and must"
-                    + " include --expect. Default:"
+                    + " include --expect. A line with --seed runs once, with that seed. Default:"
                     + " the built-in matrix.")
     @Nullable
     Path matrix;
@@ -91,7 +94,8 @@ public final class NightlyCommand implements Callable<Integer> {
             defaultValue = "any",
             paramLabel = "WHICH",
             description = "Which failed tests make the command fail. With any, every failed test does. With new, only"
-                    + " a test that did not fail in the previous nightly run does. Default: ${DEFAULT-VALUE}.")
+                    + " a verdict or symptom that the test did not have in its previous night does."
+                    + " Default: ${DEFAULT-VALUE}.")
     String failOn = "any";
 
     @Option(
@@ -111,12 +115,14 @@ public final class NightlyCommand implements Callable<Integer> {
     ResultsOption results = new ResultsOption();
 
     Clock clock = Clock.system();
+    Map<String, String> environment = System.getenv();
     private final Console console = new Console(System.out);
 
     private volatile boolean stopping;
 
     @Override
     public Integer call() throws InterruptedException, IOException {
+        NightFiles.removeReports(results.folder());
         Duration time = Amounts.positive("--budget", budget);
         boolean onlyNew = Words.lookUp("--fail-on", "mode", failOn, Map.of("any", false, "new", true));
         Seed first = seed == null ? Seed.fresh() : new Seed(seed);
@@ -125,10 +131,26 @@ public final class NightlyCommand implements Callable<Integer> {
             machines.refuse("when the matrix has no simulated test");
         }
         Path kept = results.writable();
-        Path folder = Files.createDirectories(kept.resolve("nightly"));
-        Path record = folder.resolve("nightly.json");
-        Night before = Files.exists(record) ? Json.read(record, Night.class) : null;
-        Instant began = clock.wall();
+        String began = clock.wall().toString();
+        Function<Boolean, Night> soFar = unfinished -> new Night(
+                began,
+                time.toSeconds(),
+                entries.stream()
+                        .map(entry -> new Tested(entry.listed().line().text(), entry.runs(), entry.name()))
+                        .toList(),
+                unfinished);
+        NightFiles files = new NightFiles(
+                kept,
+                soFar.apply(true),
+                entries.stream()
+                        .collect(Collectors.toMap(
+                                Entry::name, entry -> entry.options().system())),
+                environment);
+        Runnable store = () -> files.write(soFar.apply(true));
+        store.run();
+        List<Entry> ordered = entries.stream()
+                .sorted(Comparator.comparing(Entry::name, files.priority()))
+                .toList();
         console.line("Faultline nightly · seed " + first.value() + " · " + entries.size() + " tests · " + budget);
         // An interruption is treated like the end of the budget, so the results so far are stored.
         return machines.sweep(
@@ -137,47 +159,26 @@ public final class NightlyCommand implements Callable<Integer> {
                 kept,
                 place -> Interrupted.byCtrlC(console, () -> stopping = true, () -> {
                     if (machines.isGiven()) {
-                        sideBySide(place, entries, time, first, kept, before);
+                        sideBySide(place, ordered, time, first, kept, store);
                     } else {
-                        inTurn(entries, time, first, kept, before);
+                        inTurn(ordered, time, first, kept, store);
                     }
-                    Night night = new Night(
-                            began.toString(),
-                            time.toSeconds(),
-                            entries.stream()
-                                    .map(entry -> new Tested(entry.name(), entry.runs()))
-                                    .toList());
-                    keep(night, before, kept, folder);
-                    tell(night, before, folder);
-                    return code(night, before, onlyNew);
+                    Night night = soFar.apply(stopping);
+                    TestHistory history = files.write(night);
+                    Index.refresh(kept, clock.wall());
+                    printResult(night, history, files);
+                    return code(night, files.before(), onlyNew);
                 }));
-    }
-
-    private void keep(Night night, @Nullable Night before, Path kept, Path folder) {
-        try {
-            Json.write(folder.resolve("nightly.json"), night);
-            JUnitXml.write(folder.resolve("junit.xml"), night);
-            Files.writeString(folder.resolve("summary.md"), Summary.of(night, before));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
-        }
-        Index.refresh(kept, clock.wall());
     }
 
     /** Sweeps the simulated tests remotely while the other tests take turns locally. */
     private void sideBySide(
-            SweepExecutor.Place place,
-            List<Entry> entries,
-            Duration time,
-            Seed first,
-            Path kept,
-            @Nullable Night before)
+            SweepExecutor.Place place, List<Entry> entries, Duration time, Seed first, Path kept, Runnable store)
             throws InterruptedException {
         long start = clock.nanos();
+        Predicate<Entry> remote = entry -> entry.isSimulated() && !entry.isPinned();
         List<SimulatedPart.Line> lines = entries.stream()
-                .filter(Entry::isSimulated)
-                .sorted(Comparator.comparing(
-                        entry -> before == null ? Budget.Before.NOT_RUN : before.before(entry.name())))
+                .filter(remote)
                 .map(entry -> new SimulatedPart.Line(
                         number -> entry.options().resolve(new Seed(first.value() + number)), entry.runs()))
                 .toList();
@@ -186,9 +187,14 @@ public final class NightlyCommand implements Callable<Integer> {
             new SimulatedPart(place, kept, () -> stopping || clock.nanos() - start > time.toNanos()).run(lines);
             return true;
         });
-        new Thread(simulated, "simulated-part").start();
+        Thread thread = new Thread(simulated, "simulated-part");
+        thread.start();
         try {
-            inTurn(entries.stream().filter(entry -> !entry.isSimulated()).toList(), time, first, kept, before);
+            inTurn(entries.stream().filter(remote.negate()).toList(), time, first, kept, store);
+            while (thread.isAlive()) {
+                TimeUnit.SECONDS.timedJoin(thread, SECONDS_BETWEEN_WRITES);
+                store.run();
+            }
             simulated.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the simulated runs could not continue: " + e.getCause(), e);
@@ -197,38 +203,71 @@ public final class NightlyCommand implements Callable<Integer> {
         }
     }
 
-    private void inTurn(List<Entry> entries, Duration time, Seed first, Path kept, @Nullable Night before)
+    private void inTurn(List<Entry> entries, Duration time, Seed first, Path kept, Runnable store)
             throws InterruptedException {
         long start = clock.nanos();
         Budget turns = new Budget(time);
+        // The entries are in the order of their priority already.
         for (Entry entry : entries) {
-            turns.add(
-                    entry.options().settings().get(Setting.TIME_LIMIT),
-                    entry.isSimulated(),
-                    before == null ? Budget.Before.NOT_RUN : before.before(entry.name()));
+            turns.add(entry.options().settings().get(Setting.TIME_LIMIT), entry.isSimulated(), Budget.Before.FINE);
         }
         NightlyRuns runs = new NightlyRuns(first, kept, clock, console);
         Optional<Integer> next = turns.next(Duration.ZERO);
         while (next.isPresent() && !stopping) {
             long runBegan = clock.nanos();
             Entry entry = entries.get(next.get());
-            entry.runs().add(runs.turn(entry, () -> stopping));
+            Ran run = runs.turn(entry, () -> stopping);
+            entry.runs().add(run);
+            store.run();
+            console.line(String.format(
+                    Locale.ROOT,
+                    "  %-6s  %-7s  seed %d  %s",
+                    run.asExpected() ? "ok" : "FAILED",
+                    run.verdict().toUpperCase(Locale.ROOT),
+                    run.seed(),
+                    entry.name()));
+            if (entry.isPinned()) {
+                turns.retire(next.get());
+            }
             turns.took(next.get(), Duration.ofNanos(clock.nanos() - runBegan));
             next = turns.next(Duration.ofNanos(clock.nanos() - start));
         }
     }
 
-    private void tell(Night night, @Nullable Night before, Path folder) {
+    private void printResult(Night night, TestHistory history, NightFiles files) {
+        List<Tested> failed = night.tests().stream().filter(Tested::failed).toList();
+        failed.forEach(test -> printFailure(test, night, history, files));
+        long notRun =
+                night.tests().stream().filter(test -> test.runs().isEmpty()).count();
         console.line("");
-        for (Tested test : night.tests()) {
-            long good = test.runs().stream().filter(Ran::asExpected).count();
-            String became = test.runs().isEmpty()
-                    ? "not run: " + (stopping ? "interrupted" : "the time budget was used up")
-                    : night.since(before, test).map(failure -> failure.word()).orElse("");
-            console.line("  " + good + " of " + test.runs().size() + " as expected  " + test.name()
-                    + (became.isEmpty() ? "" : "  " + became));
-        }
-        console.line("summary: " + folder.resolve("summary.md"));
+        console.line("tests:   " + failed.size() + " failed, " + (night.tests().size() - failed.size() - notRun)
+                + " passed"
+                + (notRun == 0
+                        ? ""
+                        : ", " + notRun + " not run: " + (stopping ? "interrupted" : "the time budget was used up")));
+        console.line("summary: " + files.summary());
+    }
+
+    private void printFailure(Tested test, Night night, TestHistory history, NightFiles files) {
+        Night before = files.before();
+        console.line("");
+        console.line(night.since(before, test).orElseThrow().word() + " failure: " + test.test());
+        test.distinctFailures().stream()
+                .sorted(Comparator.comparing(run -> before != null && before.knows(test, run)))
+                .limit(FAILURES_MAX)
+                .forEach(run -> {
+                    console.sentence("  " + run.verdict().toUpperCase(Locale.ROOT) + "  " + run.sentence()
+                            + (run.expected().equals("valid") ? "" : " (expected " + run.expected() + ")"));
+                    files.report(run).ifPresent(report -> console.line("  report:  " + report));
+                    console.command("  again:   " + ResultsOption.addedTo(run.command(), results.folder()));
+                });
+        history.track(test.test())
+                .ifPresent(track -> console.sentence("  so far:  " + track.tally() + ". "
+                        + track.problems()
+                                .filter(Problem::current)
+                                .limit(FAILURES_MAX)
+                                .map(Problem::text)
+                                .collect(Collectors.joining(" "))));
     }
 
     private static int code(Night night, @Nullable Night before, boolean onlyNew) {
@@ -237,15 +276,10 @@ public final class NightlyCommand implements Callable<Integer> {
         }
         int worst = ExitCode.VALID;
         for (Tested test : night.tests()) {
-            if (onlyNew && !night.since(before, test).equals(Optional.of(Failure.NEW))) {
-                continue;
-            }
-            for (Ran run : test.runs()) {
-                worst = ExitCode.worst(
-                        worst,
-                        run.verdict().equals("crashed")
-                                ? ExitCode.UNKNOWN
-                                : ExitCode.of(run.verdict(), run.expected()));
+            for (Ran run : test.distinctFailures()) {
+                if (!onlyNew || before == null || !before.knows(test, run)) {
+                    worst = ExitCode.worst(worst, ExitCode.of(run.verdict(), run.expected()));
+                }
             }
         }
         return worst;

@@ -7,8 +7,11 @@ import dev.faultline.cli.internal.run.NightlyTests.Entry;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
 import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Night.Ran;
@@ -34,7 +37,7 @@ final class NightlyRuns {
     private String lastSystem = "";
 
     NightlyRuns(Seed first, Path results, Clock clock, Console console) {
-        this.runs = new IndependentRuns(results, console);
+        this.runs = new IndependentRuns(results, console.details(), console);
         this.nextSeed = first.value();
         this.results = results;
         this.clock = clock;
@@ -54,7 +57,7 @@ final class NightlyRuns {
         Seed seed;
         End end;
         do {
-            seed = new Seed(nextSeed++);
+            seed = entry.isPinned() ? entry.options().seed() : new Seed(nextSeed++);
             end = noImage.isPresent() ? noImage.get() : runs.run(entry.options(), seed);
         } while (end instanceof Judged last
                 && expectation.triesAgain(++tries, last.verdict())
@@ -81,9 +84,20 @@ final class NightlyRuns {
                     verdict.story(),
                     report,
                     command,
-                    seconds);
+                    seconds,
+                    Symptoms.orCauses(verdict));
         }
-        return new Ran(seed.value(), "crashed", expected, ((Crashed) end).why(), List.of(), null, command, seconds);
+        String why = Secrets.mask(((Crashed) end).why());
+        return new Ran(
+                seed.value(),
+                "crashed",
+                expected,
+                why,
+                List.of(),
+                null,
+                command,
+                seconds,
+                ResultRecorder.symptomsOfCrash(why));
     }
 
     /** Returns the failure, if any. The command prints to this process's console. */
@@ -91,9 +105,7 @@ final class NightlyRuns {
         if (command.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> why = execute(command).map(problem -> "the image could not be built, because " + problem);
-        why.ifPresent(text -> console.line("CRASHED  " + text));
-        return why.map(Crashed::new);
+        return execute(command).map(problem -> new Crashed("the image could not be built, because " + problem));
     }
 
     private void changeTo(String system) throws InterruptedException {

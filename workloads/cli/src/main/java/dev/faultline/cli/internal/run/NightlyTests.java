@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.run;
 
+import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.DescribedSystems;
 import dev.faultline.harness.cluster.Capability;
@@ -15,13 +16,17 @@ import dev.faultline.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /**
  * Loads the tests of a nightly run, and validates all of them before any starts.
@@ -38,10 +43,11 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
      */
     record Listed(Matrix.Line line, Expectation expectation, List<String> imageCommand) {}
 
-    /** A parsed line of the matrix, with its runs so far. */
-    record Entry(Listed listed, TestOptions options, List<Ran> runs) {
-        String name() {
-            return listed.line().text();
+    /** A parsed line of the matrix, with its name in the test history and its runs so far. */
+    record Entry(Listed listed, String name, TestOptions options, List<Ran> runs) {
+        /** Whether the line has a seed, and therefore runs once. */
+        boolean isPinned() {
+            return options.seed != null;
         }
 
         boolean isSimulated() {
@@ -52,12 +58,18 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
     List<Entry> entries(Seed first) {
         classPath.load(); // Plug-ins bring rows of their own.
         List<Entry> entries = new ArrayList<>();
+        Map<String, Integer> names = new HashMap<>();
         for (Listed listed : listed()) {
             Matrix.Line line = listed.line();
             String where = "--matrix: " + (matrix == null ? line.text() : matrix + ":" + line.number()) + ": ";
             RunCommand command = new RunCommand();
+            String name;
             try {
-                new CommandLine(command).parseArgs(line.options().toArray(String[]::new));
+                ParseResult parsed =
+                        new CommandLine(command).parseArgs(line.options().toArray(String[]::new));
+                if (matrix == null) {
+                    command.options.seed = null;
+                }
                 command.options.variables = line.variables();
                 command.options.classPath.orOf(classPath);
                 command.machines.refuse("in a matrix");
@@ -76,9 +88,20 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
                     console.line(
                             line.text() + ": its options for several runs are ignored; each test runs once per turn");
                 }
-                TestOptions.raiseDefaultTimeLimit(List.of(command.options), first)
+                if (command.baseline != null) {
+                    console.line(line.text() + ": its --baseline is ignored; state the bounds with --objective");
+                }
+                Long pinned = command.options.seed;
+                Seed seed = pinned == null ? first : new Seed(pinned);
+                TestOptions.raiseDefaultTimeLimit(List.of(command.options), seed)
                         .ifPresent(note -> console.line(line.text() + ": " + note));
-                command.options.resolve(first);
+                List<String> variables = line.variables().entrySet().stream()
+                        .map(Object::toString)
+                        .sorted()
+                        .toList();
+                name = TestName.of(
+                                variables, parsed, command.options.resolve(seed).command())
+                        + (pinned == null ? "" : " --seed " + pinned);
             } catch (CommandLine.ParameterException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(where + e.getMessage(), e);
             }
@@ -88,7 +111,12 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
             if (!canBeHad(command.options, first, line.text(), where)) {
                 continue;
             }
-            entries.add(new Entry(listed, command.options, new ArrayList<>()));
+            int number = names.merge(name, 1, Integer::sum);
+            entries.add(new Entry(
+                    listed,
+                    number == 1 ? name : name + " (" + number + ")",
+                    command.options,
+                    Collections.synchronizedList(new ArrayList<>())));
         }
         return entries;
     }
@@ -153,7 +181,7 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
     /** If the machine does not allow a test's faults, a user's test is rejected and a built-in one is skipped. */
     private boolean canBeHad(TestOptions options, Seed first, String test, String where) {
         try {
-            options.resolve(first, options.source()::lacking);
+            options.resolve(options.seed == null ? first : options.seed(), options.source()::lacking);
             return true;
         } catch (IllegalArgumentException e) {
             if (matrix != null) {

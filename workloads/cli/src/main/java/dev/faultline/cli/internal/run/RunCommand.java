@@ -4,6 +4,7 @@ import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.ci.Baseline;
 import dev.faultline.cli.internal.ci.ReportOptions;
+import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.MachinesOption;
 import dev.faultline.cli.internal.options.ResultsOption;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -38,7 +40,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** {@code faultline run}: a test, or several with seeds of their own, each to its verdict. */
 @Command(
@@ -109,6 +114,11 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     ReportOptions reports = new ReportOptions();
 
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    private Function<Test, RunResults> reporting = test -> RunResults.NONE;
     private RunResults reported = RunResults.NONE;
 
     @Override
@@ -118,9 +128,8 @@ public final class RunCommand implements Callable<Integer> {
             List<String> notes = new ArrayList<>();
             TestOptions.raiseDefaultTimeLimit(List.of(options), options.seed()).ifPresent(notes::add);
             notes.addAll(applyBaseline());
-            if (asJson || reports.isGiven() || !notes.isEmpty()) {
-                reported = new RunResults(cases, asJson, notes);
-            }
+            ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
+            reporting = test -> new RunResults(TestName.of(List.of(), parsed, test.command()), cases, asJson, notes);
             return execute(options.seed());
         });
     }
@@ -152,6 +161,7 @@ public final class RunCommand implements Callable<Integer> {
     int execute(Seed first) throws InterruptedException {
         ProviderSource source = options.source();
         Test asked = options.resolve(first);
+        reported = reporting.apply(asked);
         if (runs.isGuided() && options.settings().has(Setting.SCHEDULE)) {
             throw new IllegalArgumentException(
                     "--search: guided generates its own schedules from --faults; remove --schedule");
@@ -188,11 +198,18 @@ public final class RunCommand implements Callable<Integer> {
                     .forEach(console::line);
             String sentence = "The options and files are accepted. This was a dry run, so nothing was tested.";
             console.line(sentence);
-            reported.cases().accept(TestCase.of(RunResults.name(asked), TestCase.Status.SKIPPED, sentence));
+            reported.cases().accept(TestCase.of(reported.name(), TestCase.Status.SKIPPED, sentence));
             return ExitCode.VALID;
         }
         Path kept = results.writable();
-        return atOnce ? atOnce(source, asked, kept, console) : inTurn(source, asked, kept, console);
+        try {
+            return atOnce ? atOnce(source, asked, kept, console) : inTurn(source, asked, kept, console);
+        } catch (RuntimeException e) {
+            if (!(e instanceof IllegalArgumentException)) {
+                reported.recordCrash(asked, e, kept);
+            }
+            throw e;
+        }
     }
 
     /** One for each seed. */
@@ -276,7 +293,8 @@ public final class RunCommand implements Callable<Integer> {
 
     /** Reports all outcomes, and returns the worst exit code of those that count. */
     private int exitCode(Test asked, List<Outcome> outcomes, Predicate<Outcome> counts) {
-        if (!reported.equals(RunResults.NONE)) {
+        reported.record(asked, outcomes.stream().filter(counts).toList(), results.folder());
+        if (asJson || reports.isGiven()) {
             outcomes.forEach(outcome -> reported.add(asked, outcome, counts.test(outcome), results.folder()));
         }
         return outcomes.stream()

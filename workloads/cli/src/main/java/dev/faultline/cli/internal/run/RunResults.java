@@ -1,35 +1,65 @@
 package dev.faultline.cli.internal.run;
 
+import dev.faultline.ci.internal.OutcomeSymptoms;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.ci.RunResult;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
 import dev.faultline.sweep.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Hands the outcomes of {@code run} to the CI reports and to {@code --json}.
+ * Hands the outcomes of {@code run} to the test history, the CI reports and {@code --json}.
  *
  * @param notes sentences about all runs
  */
-record RunResults(Consumer<TestCase> cases, boolean asJson, List<String> notes) {
-    static final RunResults NONE = new RunResults(test -> {}, false, List.of());
+record RunResults(String name, Consumer<TestCase> cases, boolean asJson, List<String> notes) {
+    static final RunResults NONE = new RunResults("", test -> {}, false, List.of());
 
     /** @param counts whether the outcome affects the exit code */
     void add(Test test, Outcome outcome, boolean counts, Path results) {
         String expected = test.expect() == null ? "valid" : test.expect();
         RunResult result = new RunResult(outcome, expected, results);
         Status status = counts ? Status.of(outcome.verdict(), expected) : Status.SKIPPED;
-        cases.accept(result.testCase(name(test) + ", seed " + outcome.seed(), status, notes));
+        cases.accept(result.testCase(name, status, notes));
         if (asJson) {
             System.out.println(result.json());
         }
     }
 
-    static String name(Test test) {
-        String faults = test.faults().isEmpty() ? "" : " under " + String.join(", ", test.faults());
-        return test.workload().name() + " on " + test.system().name() + faults;
+    /** Adds outcomes to the history, unless another command, such as the demo, has started the runs. */
+    void record(Test test, List<Outcome> outcomes, Path results) {
+        String expected = test.expect() == null ? "valid" : test.expect();
+        publish(
+                test,
+                results,
+                outcomes.stream()
+                        .map(outcome -> new Ending(
+                                outcome.verdict(),
+                                outcome.verdict().equals(expected),
+                                OutcomeSymptoms.of(outcome),
+                                outcome.seed(),
+                                outcome.folder())));
+    }
+
+    void recordCrash(Test test, RuntimeException crash, Path results) {
+        List<String> symptoms = ResultRecorder.symptomsOfCrash(String.valueOf(crash.getMessage()));
+        publish(
+                test,
+                results,
+                Stream.of(new Ending("crashed", false, symptoms, test.seed().value(), null)));
+    }
+
+    private void publish(Test test, Path results, Stream<Ending> endings) {
+        if (!name.isEmpty()) {
+            ResultRecorder recorder = ResultRecorder.begin(results, "run");
+            endings.forEach(ending -> recorder.add(name, test.system(), ending));
+            recorder.publish();
+        }
     }
 }

@@ -53,7 +53,8 @@ class NightlyRunsTest {
         RunCommand command = new RunCommand();
         new CommandLine(command).parseArgs(line.options().toArray(String[]::new));
 
-        Entry entry = new Entry(new Listed(line, expectation, imageCommand), command.options, new ArrayList<>());
+        Entry entry =
+                new Entry(new Listed(line, expectation, imageCommand), options, command.options, new ArrayList<>());
         Console console = new Console(new PrintStream(printed, true, StandardCharsets.UTF_8));
         return new NightlyRuns(new Seed(1), results, Clock.system(), console).turn(entry, () -> false);
     }
@@ -62,6 +63,7 @@ class NightlyRunsTest {
     void a_violation_passes_for_a_bug_only_if_it_shows_the_symptom() throws InterruptedException {
         assertThat(turn(BUGGY, "were lost", List.of()).asExpected()).isTrue();
 
+        assertThat(turn(BUGGY, "set: lost", List.of()).asExpected()).isTrue();
         Ran other = turn(BUGGY, "G2-item", List.of());
         assertThat(other.verdict()).isEqualTo("invalid");
         assertThat(other.seed()).as("another violation is not retried").isEqualTo(1);

@@ -1,0 +1,198 @@
+package dev.faultline.harness.report.index;
+
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestTrack;
+import dev.faultline.harness.store.internal.TestTrack.Session;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Shows the test history with a row for each test and a column for each night. Several sessions on one day get their own
+ * columns, as long as all columns fit.
+ */
+final class TestGrid {
+    private static final int COLUMNS_MAX = 30;
+    private static final int OPEN_ROWS_MAX = 12;
+    private static final int ROWS_MAX = 200;
+    private static final int PROBLEMS_MAX = 4;
+    private static final int TEXT_CHARS = 400;
+    private static final int HEIGHT = 20;
+
+    private final List<TestTrack> tracks;
+    private final Map<String, String> links = new HashMap<>();
+    private final boolean byDay;
+    private final List<Column> columns;
+
+    private record Column(String day, int turn) {}
+
+    /** @param runs the runs that are still stored, to which cells can link */
+    TestGrid(TestHistory history, List<IndexedRun> runs) {
+        // Parallel jobs can give different runs the same directory name.
+        runs.forEach(run -> links.put(run.folder() + " " + run.seed(), run.link()));
+        byDay = columns(history, false).size() > COLUMNS_MAX;
+        List<Column> all = columns(history, byDay);
+        columns = all.subList(Math.max(0, all.size() - COLUMNS_MAX), all.size());
+        tracks = history.tracks().stream()
+                .filter(track -> columns.contains(new Column(track.last().day(), 0)))
+                .sorted(Comparator.comparing((TestTrack track) -> track.last().failed())
+                        .thenComparing(track -> track.sessions().stream().anyMatch(Session::failed))
+                        .thenComparing(track -> track.last().began())
+                        .reversed())
+                .toList();
+    }
+
+    private static List<Column> columns(TestHistory history, boolean byDay) {
+        return history.tracks().stream()
+                .flatMap(track -> cells(track, byDay).keySet().stream())
+                .distinct()
+                .sorted(Comparator.comparing(Column::day).thenComparingInt(Column::turn))
+                .toList();
+    }
+
+    private static Map<Column, List<Session>> cells(TestTrack track, boolean byDay) {
+        Map<Column, List<Session>> cells = new HashMap<>();
+        Map<String, Integer> turns = new HashMap<>();
+        for (Session session : track.sessions()) {
+            int turn = byDay ? 0 : turns.merge(session.day(), 1, Integer::sum) - 1;
+            cells.computeIfAbsent(new Column(session.day(), turn), any -> new ArrayList<>())
+                    .add(session);
+        }
+        return cells;
+    }
+
+    boolean isEmpty() {
+        return tracks.isEmpty();
+    }
+
+    void draw(Html html) {
+        html.open("section", "id", "tests", "style", "--n:" + columns.size());
+        html.leaf("p", totals(tracks) + ".", "class", "totals");
+        String first = columns.get(0).day();
+        String last = columns.get(columns.size() - 1).day();
+        html.open("div", "class", "strip days q small")
+                .leaf(
+                        "p",
+                        "Results " + (first.equals(last) ? "of " + first : "from " + first + " to " + last)
+                                + ", with the newest on the right")
+                .open("div", "class", "cells", "aria-hidden", "true");
+        columns.forEach(
+                column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
+        html.close().close();
+        tracks.stream().limit(OPEN_ROWS_MAX).forEach(track -> row(html, track));
+        if (tracks.size() > OPEN_ROWS_MAX) {
+            List<TestTrack> more = tracks.subList(OPEN_ROWS_MAX, Math.min(ROWS_MAX, tracks.size()));
+            html.open("details").leaf("summary", "The next " + totals(more));
+            more.forEach(track -> row(html, track));
+            html.close();
+        }
+        html.close();
+    }
+
+    private static String totals(List<TestTrack> tracks) {
+        long failing = tracks.stream().filter(track -> track.last().failed()).count();
+        return Figures.count(tracks.size(), "test", "tests") + ", of which "
+                + (failing == 0 ? "none" : Figures.count(failing)) + " failed last time";
+    }
+
+    private void row(Html html, TestTrack track) {
+        html.open("article", "class", "strip").open("div").leaf("h3", Shown.cut(track.test(), TEXT_CHARS));
+        html.leaf("p", track.tally(), "class", track.last().failed() ? "bad" : "q");
+        List<TestTrack.Problem> problems =
+                track.problems().limit(PROBLEMS_MAX + 1).toList();
+        problems.stream()
+                .limit(PROBLEMS_MAX)
+                .forEach(problem -> html.open("p", "class", problem.current() ? "" : "q")
+                        .leaf("b", Shown.cut(problem.symptom(), TEXT_CHARS) + ".")
+                        .text(" " + Shown.cut(problem.story(), TEXT_CHARS))
+                        .close());
+        if (problems.size() > PROBLEMS_MAX) {
+            html.leaf("p", "test-history.jsonl has further symptoms.", "class", "q");
+        }
+        html.close().open("div").open("div", "class", "cells");
+        Map<Column, List<Session>> byColumn = cells(track, byDay);
+        List<List<Session>> cells = columns.stream()
+                .map(column -> byColumn.getOrDefault(column, List.of()))
+                .toList();
+        cells.forEach(sessions -> cell(html, sessions));
+        html.close();
+        trend(html, "p99", cells);
+        trend(html, "recovery", cells);
+        html.close().close();
+    }
+
+    private void cell(Html html, List<Session> sessions) {
+        if (sessions.isEmpty()) {
+            html.leaf("span", "", "class", "c none");
+            return;
+        }
+        List<TestResult> failures = sessions.stream().flatMap(Session::failures).toList();
+        boolean definite =
+                failures.stream().anyMatch(result -> List.of("valid", "invalid").contains(result.verdict()));
+        RunState sign = failures.isEmpty() ? RunState.VALID : definite ? RunState.INVALID : RunState.UNKNOWN;
+        Optional<TestResult.Run> example = sessions.stream()
+                .flatMap(session -> failures.isEmpty() ? session.results().stream() : session.failures())
+                .flatMap(result -> Stream.ofNullable(result.first()))
+                .reduce((older, newer) -> newer);
+        String title = Shown.cut(
+                sessions.get(0).day() + ": " + TestTrack.tally(sessions)
+                        + example.map(run -> " · seed " + run.seed()).orElse("")
+                        + failures.stream()
+                                .flatMap(result -> result.symptoms().stream())
+                                .distinct()
+                                .map(symptom -> " · " + symptom)
+                                .collect(Collectors.joining()),
+                TEXT_CHARS);
+        String classes = "c " + sign.cssClass() + (failures.isEmpty() ? "" : " x");
+        example.map(run -> links.get(run.folder() + " " + run.seed()))
+                .ifPresentOrElse(
+                        link -> html.leaf(
+                                "a", sign.glyph(), "class", classes, "title", title, "aria-label", title, "href", link),
+                        () -> html.leaf("span", sign.glyph(), "class", classes, "title", title));
+    }
+
+    /** Plots a duration below each cell, on a scale from 0. Missing values leave gaps, and an isolated value is a dot. */
+    private static void trend(Html html, String metric, List<List<Session>> cells) {
+        List<Optional<Double>> values = cells.stream()
+                .map(sessions -> sessions.stream()
+                        .flatMap(Session::examples)
+                        .flatMap(run -> Stream.ofNullable(run.metrics().get(metric + "Seconds")))
+                        .filter(seconds -> Double.isFinite(seconds) && seconds >= 0)
+                        .max(Double::compare))
+                .toList();
+        double most = values.stream().flatMap(Optional::stream).reduce(0.0, Math::max);
+        if (most == 0 || values.stream().filter(Optional::isPresent).count() < 2) {
+            return;
+        }
+        StringBuilder path = new StringBuilder();
+        for (int i = 0; i < values.size(); i++) {
+            Optional<Double> value = values.get(i);
+            if (value.isPresent()) {
+                String point =
+                        Figures.plain(i + 0.5) + " " + Figures.plain(HEIGHT - 1 - value.get() / most * (HEIGHT - 3));
+                path.append(i == 0 || values.get(i - 1).isEmpty() ? "M" + point + "h0" : "L" + point);
+            }
+        }
+        html.open("div", "class", "trend");
+        html.open(
+                "svg",
+                "viewBox",
+                "0 0 " + cells.size() + " " + HEIGHT,
+                "preserveAspectRatio",
+                "none",
+                "aria-hidden",
+                "true");
+        html.empty("path", "class", "p50", "d", path.toString()).close();
+        html.leaf("span", metric + " up to " + Figures.duration((long) (most * 1e9)), "class", "q")
+                .close();
+    }
+}

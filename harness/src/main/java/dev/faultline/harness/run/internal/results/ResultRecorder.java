@@ -1,0 +1,176 @@
+package dev.faultline.harness.run.internal.results;
+
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.objective.figure.RunFigures;
+import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.report.Index;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.RunLabel;
+import dev.faultline.harness.store.internal.Symptoms;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Clock;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the results of one session to the {@link TestHistory}. A failure to do so is printed, and changes no verdict. */
+public final class ResultRecorder {
+    private static final List<Figure> METRICS = List.of(Figure.AVAILABILITY, Figure.RECOVERY, Figure.RTO, Figure.P99);
+    private static final Pattern IMAGE_ID = Pattern.compile("sha256:([0-9a-f]{12})");
+
+    private final Path results;
+    private final String source;
+    private final Instant began;
+    private final Map<String, String> environment;
+    private final Map<Path, Optional<String>> commits = new HashMap<>();
+    private final Map<List<Object>, TestResult> all = new HashMap<>();
+    private final Map<List<Object>, TestResult> unwritten = new LinkedHashMap<>();
+
+    /**
+     * How one run of a test, or one hunt, ended.
+     *
+     * @param folder its directory; null if it was not stored
+     */
+    public record Ending(
+            String verdict,
+            boolean passed,
+            List<String> symptoms,
+            long seed,
+            @Nullable Path folder) {}
+
+    /** @param environment the variables that may name the user's commit */
+    public ResultRecorder(Path results, String source, Instant began, Map<String, String> environment) {
+        this.results = results;
+        this.source = source;
+        this.began = began;
+        this.environment = environment;
+    }
+
+    /** Begins a session now. */
+    public static ResultRecorder begin(Path results, String source) {
+        return new ResultRecorder(results, source, Clock.system().wall(), System.getenv());
+    }
+
+    /** The symptom of a run that ended with this message instead of a verdict. */
+    public static List<String> symptomsOfCrash(String message) {
+        return List.of(Symptoms.folded(Secrets.mask(message).replaceAll("\\s+", " ")));
+    }
+
+    /** Counts a run, and labels its directory with the test's name. {@link #flush} writes the count. */
+    public synchronized void add(String test, SystemUnderTest system, Ending ending) {
+        add(test, system, ending, Map.of());
+    }
+
+    /** @param images the tested images, for an ending whose directory is not that of a run */
+    public synchronized void add(String test, SystemUnderTest system, Ending ending, Map<String, String> images) {
+        String commit = commits.computeIfAbsent(Commit.project(system), project -> Commit.of(project, environment))
+                .orElse(null);
+        TestResult.Run run = null;
+        try {
+            if (ending.folder() != null) {
+                RunFolder folder = new RunFolder(ending.folder());
+                Json.write(RunLabel.file(folder), new RunLabel(test, ending.passed() ? ending.verdict() : null));
+                Path relative = results.toAbsolutePath()
+                        .normalize()
+                        .relativize(folder.path().toAbsolutePath().normalize());
+                run = new TestResult.Run(
+                        relative.toString(),
+                        ending.seed(),
+                        metrics(folder),
+                        images.isEmpty() ? images(folder) : images);
+            }
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            warn(e);
+        }
+        TestResult result = new TestResult(
+                test, source, began.toString(), ending.verdict(), ending.passed(), ending.symptoms(), 1, commit, run);
+        TestResult earlier = all.get(result.key());
+        TestResult sum = earlier == null ? result : earlier.plus(run);
+        all.put(sum.key(), sum);
+        unwritten.put(sum.key(), sum);
+    }
+
+    public synchronized void flush() {
+        try {
+            if (!unwritten.isEmpty()) {
+                TestHistory.append(results, unwritten.values());
+                unwritten.clear();
+            }
+        } catch (UncheckedIOException e) {
+            warn(e);
+        }
+    }
+
+    /** Writes the counts, and updates the index. */
+    public void publish() {
+        flush();
+        Index.refresh(results, Clock.system().wall());
+    }
+
+    private static void warn(RuntimeException e) {
+        System.err.println("The test history is incomplete: " + e.getMessage());
+    }
+
+    private static Map<String, Double> metrics(RunFolder run) {
+        if (!Files.exists(run.metrics()) || !Files.exists(run.faults())) {
+            return Map.of();
+        }
+        RunFigures figures = new RunFigures(
+                Json.read(run.metrics(), MetricsRecord.class),
+                Json.read(run.faults(), FaultsRecord.class).faults());
+        Map<String, Double> metrics = new TreeMap<>();
+        for (Figure figure : METRICS) {
+            boolean percent = figure.unit() == Unit.PERCENT;
+            figure.worst(figures)
+                    .filter(sample -> !sample.atLeast() && Double.isFinite(sample.value()))
+                    .ifPresent(sample -> metrics.put(
+                            figure.word() + (percent ? "Percent" : "Seconds"),
+                            Math.rint(sample.value() * (percent ? 1e6 : 1e-3)) / 1e6));
+        }
+        return metrics;
+    }
+
+    /** The short ID of each service's image. A built-in system has only the image of its nodes. */
+    public static Map<String, String> images(RunFolder run) {
+        if (!Files.exists(run.test())) {
+            return Map.of();
+        }
+        TestRecord test = Json.read(run.test(), TestRecord.class);
+        Map<String, String> images = new TreeMap<>();
+        test.environment().forEach((key, value) -> {
+            if (key.startsWith("container.") || key.startsWith("pod.")) {
+                String node = key.substring(key.indexOf('.') + 1);
+                String service = test.topology()
+                        .member(node)
+                        .map(member -> member.service())
+                        .orElse(node);
+                shortId(value).ifPresent(id -> images.putIfAbsent(service, id));
+            }
+        });
+        if (images.isEmpty()) {
+            shortId(test.environment().getOrDefault("image.node.id", ""))
+                    .ifPresent(id -> images.put(test.system(), id));
+        }
+        return images;
+    }
+
+    private static Optional<String> shortId(String description) {
+        return IMAGE_ID.matcher(description).results().map(id -> id.group(1)).findFirst();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.faultline.harness.store.internal;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.faultline.harness.internal.JsonMappers;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code test-history.jsonl}: the recent results of all tests, which outlive the run directories. Neither the order of the
+ * lines nor their repetition matters, so {@code cat} merges two files. Readers skip a damaged line.
+ */
+public final class TestHistory {
+    static final int SESSIONS_PER_TEST_MAX = 60;
+    static final int BYTES_MAX = 4_000_000;
+
+    private static final String BEGINNING = "{\"format\":1,";
+
+    /** If a file with a truncated last line was merged with another, a result begins in the middle of a line. */
+    private static final Pattern BOUNDARY = Pattern.compile("\n|(?=" + Pattern.quote(BEGINNING) + ")");
+
+    private static final JsonMapper MAPPER = JsonMappers.forStoredFiles().build();
+    private static final Logger LOG = LoggerFactory.getLogger(TestHistory.class);
+
+    private final Map<String, TestTrack> tracks = new TreeMap<>();
+
+    public TestHistory(Collection<TestResult> results) {
+        Map<List<Object>, TestResult> distinct = new LinkedHashMap<>();
+        results.forEach(result -> distinct.merge(result.key(), result, (a, b) -> a.runs() >= b.runs() ? a : b));
+        distinct.values().stream()
+                .collect(Collectors.groupingBy(TestResult::test))
+                .forEach((test, all) -> tracks.put(test, TestTrack.of(test, all, SESSIONS_PER_TEST_MAX)));
+    }
+
+    public static Path file(Path results) {
+        return results.resolve("test-history.jsonl");
+    }
+
+    /** Reads the history in a results directory. It is empty if there is no file. */
+    public static TestHistory read(Path results) {
+        Path file = file(results);
+        try {
+            String text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+            return new TestHistory(BOUNDARY.splitAsStream(text)
+                    .filter(line -> !line.isBlank())
+                    .flatMap(TestHistory::parse)
+                    .toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Stream<TestResult> parse(String line) {
+        try {
+            JsonNode json = MAPPER.readTree(line);
+            return json.path("format").asInt() == 1
+                    ? Stream.of(MAPPER.treeToValue(json, TestResult.class))
+                    : Stream.empty();
+        } catch (JsonProcessingException e) {
+            LOG.debug("skipping a damaged line of the test history", e);
+            return Stream.empty();
+        }
+    }
+
+    /** Appends results. A lock excludes other threads and processes. A file that outgrows its limit loses its oldest results. */
+    public static synchronized void append(Path results, Collection<TestResult> added) {
+        Path file = file(results);
+        try (FileChannel lock = FileChannel.open(
+                results.resolve(".history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock(); // Closing the channel releases it.
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                out.seek(Math.max(0, out.length() - 1));
+                if (out.length() > 0 && out.read() != '\n') {
+                    out.write('\n');
+                }
+                for (TestResult result : added) {
+                    out.write(line(result));
+                }
+            }
+            if (Files.size(file) > BYTES_MAX) {
+                Path part = Files.write(
+                        results.resolve(".history.part"), read(results).newest(BYTES_MAX / 2));
+                Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] newest(int bytesMax) throws IOException {
+        List<TestResult> newestFirst = tracks().stream()
+                .flatMap(track -> track.sessions().stream())
+                .sorted(Comparator.comparing(TestTrack.Session::began).reversed())
+                .flatMap(session -> session.results().stream())
+                .toList();
+        ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        for (TestResult result : newestFirst) {
+            byte[] line = line(result);
+            if (kept.size() + line.length > bytesMax) {
+                break;
+            }
+            kept.write(line);
+        }
+        return kept.toByteArray();
+    }
+
+    private static byte[] line(TestResult result) throws IOException {
+        return (BEGINNING + MAPPER.writeValueAsString(result).substring(1) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** All tests, sorted by name. */
+    public List<TestTrack> tracks() {
+        return List.copyOf(tracks.values());
+    }
+
+    public Optional<TestTrack> track(String test) {
+        return Optional.ofNullable(tracks.get(test));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.harness.store.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One line of the {@link TestHistory}: the runs of a test that ended in the same way in one session. A session is one
+ * command, such as a nightly run, or one JVM with JUnit tests.
+ *
+ * @param source {@code run}, {@code nightly}, {@code hunt} or {@code junit}
+ * @param began when the session began, in ISO 8601
+ * @param verdict {@code valid}, {@code invalid}, {@code unknown} or {@code crashed}
+ * @param passed whether the test expected this outcome
+ * @param commit that of the user's project; null if it is not known
+ * @param first the first of these runs; null if it was not stored
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TestResult(
+        String test,
+        String source,
+        String began,
+        String verdict,
+        boolean passed,
+        List<String> symptoms,
+        int runs,
+        @Nullable String commit,
+        @Nullable Run first) {
+
+    public TestResult {
+        Objects.requireNonNull(test, "test is missing");
+        Objects.requireNonNull(source, "source is missing");
+        Objects.requireNonNull(verdict, "verdict is missing");
+        began = Instant.parse(began).toString();
+        symptoms = symptoms.stream().map(Objects::requireNonNull).sorted().toList();
+        if (runs < 1) {
+            throw new IllegalArgumentException("runs must be 1 or more, not " + runs);
+        }
+    }
+
+    /**
+     * What the history keeps of a stored run.
+     *
+     * @param folder relative to the results directory
+     * @param metrics those that were measured completely, named as in {@code run --json}
+     * @param images the ID of each service's image
+     */
+    public record Run(String folder, long seed, Map<String, Double> metrics, Map<String, String> images) {
+        public Run {
+            Objects.requireNonNull(folder, "folder is missing");
+            metrics = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(metrics)));
+            images = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(images)));
+        }
+    }
+
+    /** Lines with the same key count the same runs, so the line with the higher count replaces the other. */
+    public List<Object> key() {
+        return List.of(test, source, began, verdict, passed, symptoms);
+    }
+
+    /** This result with one more run. */
+    public TestResult plus(@Nullable Run run) {
+        return new TestResult(
+                test, source, began, verdict, passed, symptoms, runs + 1, commit, first == null ? run : first);
+    }
+}

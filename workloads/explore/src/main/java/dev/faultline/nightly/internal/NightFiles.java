@@ -1,0 +1,185 @@
+package dev.faultline.nightly.internal;
+
+import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestTrack;
+import dev.faultline.harness.store.internal.TestTrack.Session;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.nightly.JUnitXml;
+import dev.faultline.nightly.Night;
+import dev.faultline.nightly.Night.Ran;
+import dev.faultline.nightly.Night.Tested;
+import dev.faultline.nightly.Summary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the files in {@code nightly/} and the test history up to date while a nightly run goes on. */
+public final class NightFiles {
+    private static final String SOURCE = "nightly";
+
+    private final Path results;
+    private final Path folder;
+    private final Map<String, SystemUnderTest> systems;
+    private final ResultRecorder recorder;
+    private final Set<Ran> recorded = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final @Nullable Night before;
+
+    /**
+     * @param planned the night without any runs
+     * @param systems the system of each test, by the test's name
+     */
+    public NightFiles(
+            Path results, Night planned, Map<String, SystemUnderTest> systems, Map<String, String> environment)
+            throws IOException {
+        this.results = results;
+        this.folder = Files.createDirectories(results.resolve("nightly"));
+        this.systems = systems;
+        this.recorder = new ResultRecorder(results, SOURCE, Instant.parse(planned.began()), environment);
+        Path last = folder.resolve("nightly.json");
+        if (Files.exists(last)) {
+            adopt(results, Json.read(last, Night.class), planned);
+        }
+        this.before = previous(TestHistory.read(results));
+    }
+
+    /** Removes the reports of an earlier night, so that they cannot stand for a command that fails before its first run. */
+    public static void removeReports(Path results) throws IOException {
+        if (Files.isDirectory(results.resolve("nightly"))) {
+            Files.deleteIfExists(results.resolve("nightly/junit.xml"));
+            Files.deleteIfExists(results.resolve("nightly/summary.md"));
+        }
+    }
+
+    /** Adds a night that the history lacks, because an older release ran it or because the user restored only that file. */
+    private static void adopt(Path results, Night old, Night planned) {
+        Map<String, String> renamed = new HashMap<>();
+        planned.tests().forEach(test -> renamed.putIfAbsent(test.name(), test.test()));
+        Map<List<Object>, TestResult> adopted = new LinkedHashMap<>();
+        for (Tested test : old.tests()) {
+            for (Ran run : test.runs()) {
+                TestResult result = new TestResult(
+                        renamed.getOrDefault(test.name(), test.test()),
+                        SOURCE,
+                        old.began(),
+                        run.verdict(),
+                        run.asExpected(),
+                        run.symptoms(),
+                        1,
+                        null,
+                        null);
+                adopted.merge(result.key(), result, (sum, one) -> sum.plus(null));
+            }
+        }
+        Instant began = Instant.parse(old.began());
+        if (TestHistory.read(results).tracks().stream()
+                .flatMap(NightFiles::nights)
+                .noneMatch(night -> night.began().equals(began))) {
+            TestHistory.append(results, adopted.values());
+        }
+    }
+
+    private static Stream<Session> nights(TestTrack track) {
+        return track.sessions().stream()
+                .filter(session -> session.results().get(0).source().equals(SOURCE));
+    }
+
+    private static @Nullable Night previous(TestHistory history) {
+        List<Tested> tests = new ArrayList<>();
+        TreeSet<Instant> starts = new TreeSet<>();
+        for (TestTrack track : history.tracks()) {
+            nights(track).max(Comparator.comparing(Session::began)).ifPresent(night -> {
+                starts.add(night.began());
+                tests.add(new Tested(
+                        track.test(),
+                        night.results().stream().map(NightFiles::outcome).toList(),
+                        track.test()));
+            });
+        }
+        return starts.isEmpty() ? null : new Night(starts.last().toString(), 0, tests, false);
+    }
+
+    private static Ran outcome(TestResult result) {
+        return new Ran(
+                0,
+                result.verdict(),
+                result.passed() ? result.verdict() : "",
+                "",
+                List.of(),
+                null,
+                "",
+                0,
+                result.symptoms());
+    }
+
+    /** The verdicts and symptoms of each test in the last night in which it ran; null if there was no night. */
+    public @Nullable Night before() {
+        return before;
+    }
+
+    /** Orders the tests so that those which have waited longest, and then those which failed, run first. */
+    public Comparator<String> priority() {
+        TestHistory history = TestHistory.read(results);
+        Function<String, Optional<Session>> last =
+                test -> history.track(test).flatMap(track -> nights(track).max(Comparator.comparing(Session::began)));
+        return Comparator.comparing(
+                        (String test) -> last.apply(test).map(Session::began).orElse(Instant.MIN))
+                .thenComparing(test -> last.apply(test).filter(Session::failed).isEmpty());
+    }
+
+    /** Stores the night so far, and returns the history that includes it. */
+    public TestHistory write(Night night) {
+        boolean failed = false;
+        for (Tested test : night.tests()) {
+            for (Ran run : test.runs()) {
+                if (recorded.add(run)) {
+                    failed |= !run.asExpected();
+                    Path stored = report(run).map(Path::getParent).orElse(null);
+                    recorder.add(
+                            test.test(),
+                            Objects.requireNonNull(systems.get(test.test())),
+                            new Ending(run.verdict(), run.asExpected(), run.symptoms(), run.seed(), stored));
+                }
+            }
+        }
+        if (failed) {
+            recorder.publish();
+        } else {
+            recorder.flush();
+        }
+        TestHistory history = TestHistory.read(results);
+        JUnitXml.write(folder.resolve("junit.xml"), night);
+        TextFiles.write(summary(), Summary.of(night, before, history));
+        Json.write(folder.resolve("nightly.json"), night);
+        return history;
+    }
+
+    public Optional<Path> report(Ran run) {
+        return Optional.ofNullable(run.report())
+                .map(report -> folder.resolve(report).normalize());
+    }
+
+    public Path summary() {
+        return folder.resolve("summary.md");
+    }
+}
