@@ -300,6 +300,7 @@ public final class Chaos {
     }
 
     private dev.faultline.harness.run.Test resolve() {
+        TestedLibrary.warnOnce();
         long chosen = Optional.ofNullable(seed)
                 .or(Settings::seed)
                 .orElseGet(() -> Seed.fresh().value());

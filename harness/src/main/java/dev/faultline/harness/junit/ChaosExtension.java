@@ -24,7 +24,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Executes the run of each {@link ChaosTest} method after its {@code @BeforeEach} methods, and passes the result as a
- * parameter.
+ * parameter. After the {@code @AfterEach} methods, it fails a test that overlooked an INVALID or UNKNOWN verdict.
  */
 final class ChaosExtension
         implements TestTemplateInvocationContextProvider,
@@ -52,6 +52,7 @@ final class ChaosExtension
         Cell chosen = context.getStore(OURS).get(Cell.class, Cell.class);
         Cell cell = chosen != null ? chosen : cells(context).get(0);
         Suite suite = suite(context);
+        boolean ignoresVerdict = Settings.verdictIgnored() || suite.ignoresVerdict();
         Test asked = suite.resolve(cell); // reports bad settings before the provider is prepared
         Place place = suite.place();
         Provider provider = Runs.provider(place, asked.options());
@@ -69,13 +70,29 @@ final class ChaosExtension
                     expected,
                     run.verdict().verdict());
         }
+        if (expected == null && !ignoresVerdict && !run.verdict().verdict().equals("valid")) {
+            UnexaminedVerdicts.add(run);
+        }
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
+        ChaosRun run = context.getStore(OURS).get(ChaosRun.class, ChaosRun.class);
+        if (run != null && UnexaminedVerdicts.remove(run)) {
+            var overlooked =
+                    new AssertionFailedError("the test did not examine the verdict, and the run is\n" + run.explained()
+                            + "\nIf this verdict is intended, assert it or add @Expect. To pass on any verdict, add"
+                            + " @IgnoreVerdict, or set the system property faultline.verdict=ignored for all tests.");
+            recordResult(context, Optional.of(overlooked));
+            // JUnit adds this failure to an earlier one, and lets it override a failed assumption.
+            throw overlooked;
+        }
+        recordResult(context, context.getExecutionException());
+    }
+
+    private static void recordResult(ExtensionContext context, Optional<Throwable> failure) {
         ExtensionContext.Store store = context.getStore(OURS);
         Test test = store.get(Test.class, Test.class);
-        Optional<Throwable> failure = context.getExecutionException();
         if (test != null
                 && failure.filter(TestAbortedException.class::isInstance).isEmpty()) {
             Cell cell = store.get(Cell.class, Cell.class);
@@ -110,6 +127,7 @@ final class ChaosExtension
     }
 
     private static Suite suite(ExtensionContext context) {
+        TestedLibrary.warnOnce();
         return Suite.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
                 .orElseThrow(() -> new ExtensionConfigurationException("no @ChaosTest on " + context.getTestClass()));
     }

@@ -40,6 +40,13 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
                 run);
     }
 
+    /** The result of the checks. A {@link ChaosTest} method that calls this decides for itself which verdicts pass. */
+    @Override
+    public VerdictRecord verdict() {
+        UnexaminedVerdicts.remove(this);
+        return verdict;
+    }
+
     public long seed() {
         return test.seed();
     }
@@ -63,9 +70,12 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
         return folder.report();
     }
 
-    /** The verdict with its explanation, the seed, the command that reproduces the test, and the path of the report. */
+    /**
+     * The verdict with its explanation, the seed, the command that reproduces the test, and the path of the report. Like
+     * {@link #verdict}, this counts as examining the verdict.
+     */
     public String explained() {
-        StringBuilder text = new StringBuilder(verdict.verdict().toUpperCase(Locale.ROOT))
+        StringBuilder text = new StringBuilder(verdict().verdict().toUpperCase(Locale.ROOT))
                 .append("  ")
                 .append(verdict.sentence());
         verdict.story().forEach(sentence -> text.append("\n  ").append(sentence));

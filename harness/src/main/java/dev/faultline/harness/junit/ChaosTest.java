@@ -35,6 +35,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@link Matrix} gets one for each combination of values and seed. A JVM executes its runs one at a time, even if JUnit
  * runs tests in parallel.
  *
+ * <p>A test whose run is not VALID fails, unless it has {@link Expect} or {@link IgnoreVerdict}, or examines the verdict.
+ *
  * <p>Defaults and error messages are the same as on the command line. These system properties apply:
  *
  * <ul>
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code faultline.matrix} runs only the combination with this name.
  *   <li>{@code faultline.results} names the directory for runs. The default is {@code results} at the top of the project.
  *   <li>{@code faultline.docker=required} makes a test fail, instead of being skipped, if Docker is not available.
+ *   <li>{@code faultline.verdict=ignored} acts like {@link IgnoreVerdict} on every test.
  * </ul>
  *
  * <p>A suite runs on existing hosts if it names them, or if a property does:

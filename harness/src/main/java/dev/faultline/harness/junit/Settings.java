@@ -4,6 +4,7 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ final class Settings {
      * @throws IllegalArgumentException if it is not a number
      */
     static Optional<Long> seed() {
-        return property("faultline.seed").map(text -> {
+        return repeated("seed").map(text -> {
             try {
                 return Long.parseLong(text);
             } catch (NumberFormatException e) {
@@ -29,7 +30,7 @@ final class Settings {
 
     /** Adds {@code faultline.rate} to a test that states no rate, which repeats a run whose rate was lowered. */
     static TestSettings withRate(TestSettings test) {
-        return property("faultline.rate")
+        return repeated("rate")
                 .filter(any -> !test.has(Setting.RATE))
                 .map(rate -> test.withText(Setting.RATE, rate))
                 .orElse(test);
@@ -37,12 +38,25 @@ final class Settings {
 
     /** {@code faultline.matrix}: the one combination to run. */
     static Optional<String> matrix() {
-        return property("faultline.matrix");
+        return repeated("matrix");
     }
 
     /** {@code faultline.docker=required}: whether a test fails, instead of being skipped, without Docker. */
     static boolean dockerRequired() {
         return property("faultline.docker").filter("required"::equals).isPresent();
+    }
+
+    /**
+     * {@code faultline.verdict=ignored}: whether every test acts as if it had {@link IgnoreVerdict}.
+     *
+     * @throws IllegalArgumentException if the value is unknown
+     */
+    static boolean verdictIgnored() {
+        String value = property("faultline.verdict").orElse("checked");
+        if (!value.equals("checked") && !value.equals("ignored")) {
+            throw new IllegalArgumentException("faultline.verdict: must be checked or ignored, not \"" + value + "\"");
+        }
+        return value.equals("ignored");
     }
 
     /** {@code faultline.results}, or {@code results} at the top of the project. */
@@ -64,6 +78,13 @@ final class Settings {
             top = parent;
         }
         return top;
+    }
+
+    /** Reads a setting that repeats a run. Gradle passes its environment to tests, but not its system properties. */
+    private static Optional<String> repeated(String name) {
+        return property("faultline." + name)
+                .or(() -> Optional.ofNullable(System.getenv("FAULTLINE_TEST_" + name.toUpperCase(Locale.ROOT))))
+                .filter(value -> !value.isBlank());
     }
 
     static Optional<String> property(String name) {

@@ -176,6 +176,11 @@ record Suite(Class<?> type, ChaosTest annotation, Method method) {
         return Place.of(annotation, system());
     }
 
+    boolean ignoresVerdict() {
+        return Stream.<AnnotatedElement>concat(Stream.of(method), types().stream())
+                .anyMatch(element -> AnnotationSupport.isAnnotated(element, IgnoreVerdict.class));
+    }
+
     private @Nullable String expected() {
         String expected = Stream.<AnnotatedElement>concat(Stream.of(method), types().stream())
                 .flatMap(element -> AnnotationSupport.findAnnotation(element, Expect.class).stream())

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** The version of Faultline. It differs from the Maven version, which stays the same because users' poms name it. */
+/** The version of Faultline. In a checkout, the Maven version differs: it stays the same because users' poms name it. */
 public final class Version {
     private static final int COMMIT_DIGITS = 8;
 

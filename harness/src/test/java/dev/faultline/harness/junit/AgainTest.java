@@ -2,8 +2,11 @@ package dev.faultline.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AgainTest {
     private static final Path TOP = Path.of("/home/me/store");
@@ -28,5 +31,25 @@ class AgainTest {
         assertThat(Again.command("com.example.StoreIT$Inner", "safe", "nodes=3, reads=it's", 1, TOP, TOP))
                 .isEqualTo("mvn verify -Dit.test='StoreIT$Inner#safe'"
                         + " -Dfaultline.matrix='nodes=3, reads=it'\\''s' -Dfaultline.seed=1");
+    }
+
+    @Test
+    void a_gradle_project_gets_a_gradle_command(@TempDir Path top) throws IOException {
+        Path module = Files.createDirectories(top.resolve("apps/store"));
+        Files.createFile(module.resolve("build.gradle.kts"));
+        assertThat(Again.command("a.StoreIT", "", "", 7, module, module))
+                .isEqualTo("FAULTLINE_TEST_SEED=7 gradle :test --rerun --tests a.StoreIT");
+
+        Files.createFile(top.resolve("settings.gradle"));
+        Files.createFile(top.resolve("gradlew"));
+        assertThat(Again.command("a.StoreIT$Inner", "safe", "nodes=3, reads=any", 7, module, module))
+                .isEqualTo("FAULTLINE_TEST_MATRIX='nodes=3, reads=any' FAULTLINE_TEST_SEED=7"
+                        + " ./gradlew -p apps/store test --rerun --tests 'a.StoreIT$Inner.safe'");
+    }
+
+    @Test
+    void a_maven_wrapper_is_used(@TempDir Path top) throws IOException {
+        Files.createFile(top.resolve("mvnw"));
+        assertThat(Again.command("a.StoreIT", "", "", 7, top, top)).startsWith("./mvnw verify ");
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -268,5 +269,91 @@ class ChaosExtensionTest {
         EngineExecutionResults executed = execute(selectClass(Nowhere.class));
         executed.testEvents().assertStatistics(stats -> stats.failed(1));
         assertThat(failure(executed)).isEqualTo("CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one)");
+    }
+
+    @ChaosTest(
+            system = Memory.System.class,
+            workload = Memory.Work.class,
+            provider = "memory",
+            seconds = 1,
+            nodes = 3,
+            seed = 42,
+            options = "reads=frozen")
+    static class Overlooking {
+        @Test
+        void assertsSomethingElse(ChaosRun run) {
+            assertThat(run.history().operations()).as(run.toString()).isNotEmpty();
+        }
+
+        @Seeds(1)
+        void takesNoRun() {}
+
+        @Test
+        void aborts(ChaosRun run) {
+            Assumptions.abort();
+        }
+
+        @Test
+        void readsTheRunAgain(ChaosRun run) {
+            assertThat(ChaosRun.read(run.folder().path())).because("linearizable");
+        }
+
+        @Test
+        @Expect("invalid")
+        void expects(ChaosRun run) {}
+
+        @Test
+        @IgnoreVerdict
+        void ignores(ChaosRun run) {}
+
+        @Nested
+        @IgnoreVerdict
+        class Ignoring {
+            @Test
+            void inherits(ChaosRun run) {}
+        }
+    }
+
+    @Test
+    void an_invalid_run_fails_the_tests_that_neither_expect_nor_examine_nor_ignore_its_verdict() {
+        EngineExecutionResults executed = execute(selectClass(Overlooking.class));
+        executed.testEvents().assertStatistics(stats -> stats.succeeded(4));
+        assertThat(executed.testEvents().failed().list())
+                .allSatisfy(event -> assertThat(throwable(event))
+                        .hasMessageStartingWith("the test did not examine the verdict, and the run is\nINVALID  ")
+                        .hasMessageContainingAll("\nagain:  mvn", "@IgnoreVerdict", "faultline.verdict=ignored"))
+                .extracting(event -> event.getTestDescriptor().getDisplayName())
+                .containsExactlyInAnyOrder("assertsSomethingElse(ChaosRun)", "seed 42", "aborts(ChaosRun)");
+    }
+
+    /** Without a fault, this objective cannot be evaluated. */
+    @ChaosTest(
+            system = Memory.System.class,
+            workload = Memory.Work.class,
+            provider = "memory",
+            seconds = 1,
+            nodes = 3,
+            objectives = "recovery<10s")
+    static class Undecided {
+        @Test
+        void overlooks(ChaosRun run) {}
+    }
+
+    @Test
+    void an_unknown_run_fails_too() {
+        assertThat(failure(executeMethod(Undecided.class, "overlooks")))
+                .startsWith("the test did not examine the verdict, and the run is\nUNKNOWN  ");
+    }
+
+    @Test
+    void the_property_ignores_unexamined_verdicts_but_not_expected_ones() {
+        properties.put("faultline.verdict", "ignored");
+        executeMethod(Overlooking.class, "assertsSomethingElse")
+                .testEvents()
+                .assertStatistics(stats -> stats.succeeded(1));
+        assertThat(failure(executeMethod(Bad.class, "expectsValid"))).startsWith("expected VALID");
+        properties.put("faultline.verdict", "off");
+        assertThat(failure(executeMethod(Good.class, "one")))
+                .isEqualTo("faultline.verdict: must be checked or ignored, not \"off\"");
     }
 }

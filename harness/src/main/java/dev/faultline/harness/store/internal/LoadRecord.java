@@ -199,6 +199,7 @@ public record LoadRecord(
         }
         String rate = Amounts.plain(loweredRate);
         return command.replaceFirst("(.*) --seed ", "$1 --rate " + rate + " --seed ")
+                .replace("FAULTLINE_TEST_SEED=", "FAULTLINE_TEST_RATE=" + rate + " FAULTLINE_TEST_SEED=")
                 .replace(" -Dfaultline.seed=", " -Dfaultline.rate=" + rate + " -Dfaultline.seed=");
     }
 
