@@ -36,10 +36,10 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
-      - name: Build the archive and its checksum
+      - name: Build the archive and the Maven repository
         id: build
         run: |
-          archive=$(.ci/release "${GITHUB_REF_NAME#v}")
+          archive=$(.ci/release "${GITHUB_REF_NAME#v}" --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY")
           echo "archive=$archive" >> "$GITHUB_OUTPUT"
       - name: Test etcd with the archive
         uses: ./.github/actions/run
@@ -53,5 +53,5 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           awk '/^## / { sections++; next } sections == 1' CHANGELOG.md > "$RUNNER_TEMP/notes.md"
-          gh release create "$GITHUB_REF_NAME" "$ARCHIVE" "$ARCHIVE.sha256" --draft --verify-tag \
+          gh release create "$GITHUB_REF_NAME" "$ARCHIVE" "$ARCHIVE.sha256" "${ARCHIVE%.tar.gz}"-maven.zip{,.sha256} --draft --verify-tag \
             --title "Faultline ${GITHUB_REF_NAME#v}" --notes-file "$RUNNER_TEMP/notes.md"

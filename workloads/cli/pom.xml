@@ -124,21 +124,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>dev/faultline/project/pom.xml</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes>
-          <include>dev/faultline/project/pom.xml</include>
-        </includes>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <!-- The suites of "workloads" use these fixtures. The jar is built, empty, also when tests are skipped, because Maven resolves it anyway. -->
       <plugin>

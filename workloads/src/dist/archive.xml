@@ -45,6 +45,7 @@
         <exclude>**/target/**</exclude>
         <exclude>docs/examples/**/results/**</exclude>
         <exclude>workloads/**/results/**</exclude>
+        <exclude>workloads/src/it/build-tools/**</exclude>
         <exclude>workloads/src/it/own-image/**</exclude>
         <!-- Server programs that a reader may have built for the examples. -->
         <exclude>workloads/src/it/compose/etcd/etcd</exclude>

@@ -9,15 +9,30 @@ import java.lang.module.ModuleFinder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each jar has a stable name on the module path, which follows from its artifact ID. */
 class ModuleNamesTest {
     @Test
+    void the_bom_lists_every_jar_of_ours_and_nothing_else() {
+        String bom = Modules.pom(Modules.TOP.resolve("bom"));
+        assertThat(bom).doesNotContain("<parent>");
+        assertThat(Pattern.compile("<dependency>\\s*<groupId>(.+)</groupId>\\s*<artifactId>(.+)<")
+                        .matcher(bom)
+                        .results()
+                        .map(found -> found.group(1) + ":" + found.group(2)))
+                .containsExactlyInAnyOrderElementsOf(Modules.folders().stream()
+                        .filter(Modules::hasJar)
+                        .map(module -> "dev.faultline:" + Modules.artifactOf(module))
+                        .toList());
+    }
+
+    @Test
     void each_pom_declares_the_name_of_its_jar() {
         assertThat(Modules.foldersOfAllProfiles())
-                .filteredOn(module -> !Modules.pom(module).contains("<packaging>pom</packaging>"))
+                .filteredOn(Modules::hasJar)
                 .isNotEmpty()
                 .allSatisfy(module -> assertThat(Modules.pom(module))
                         .contains("<faultline.module>" + nameOf(module) + "</faultline.module>"));

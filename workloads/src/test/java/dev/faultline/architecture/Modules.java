@@ -31,7 +31,11 @@ public final class Modules {
     }
 
     public static String artifactOf(Path module) {
-        return pom(module).replaceFirst("(?s).*?</parent>.*?<artifactId>(.+?)</artifactId>.*", "$1");
+        return pom(module).replaceFirst("(?s)(?:.*?</parent>)?.*?<artifactId>(.+?)</artifactId>.*", "$1");
+    }
+
+    public static boolean hasJar(Path module) {
+        return !pom(module).contains("<packaging>pom</packaging>");
     }
 
     static String pom(Path module) {

@@ -49,14 +49,20 @@ class ArchiveTest {
         v7.1.0 | VERSION: must be like 0.4.0 or 0.4.0-rc1, not "v7.1.0"
         7.2.0  | CHANGELOG.md: the first section must be "## 7.2", not "## 7.1"
         7.1.0  | a release names its commit, so commit or remove your changes first
+        7.1.0-rc1 --key a | --key: Maven Central also requires --url and --developer
+        7.1.0-rc1 --key   | --key: must be the ID of a GnuPG key
+        7.1.0-rc1 --url https://me:secret@example.org | --url: must be an https:// address without a login or a query
+        7.1.0-rc1 --developer "<a>" | --developer: must be "NAME" or "NAME <EMAIL>"
+        7.1.0-rc1 --sign  | --sign: no such option (--url, --developer, --key)
         """)
-    void a_release_whose_version_would_mislead_is_refused(String version, String message) throws Exception {
+    void a_release_with_a_misleading_version_or_a_bad_option_is_refused(String arguments, String message)
+            throws Exception {
         Path script = Files.createDirectory(folder.resolve(".ci")).resolve("release");
         Files.copy(Manual.TOP.resolve(".ci/release"), script, StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(folder.resolve("CHANGELOG.md"), "# Changelog\n\n## 7.1\n\n## 7.0\n");
         Finished.of(folder, Map.of(), List.of("git", "init")).exitsWith(0);
 
-        assertThat(Finished.of(folder, Map.of(), List.of(script.toString(), version))
+        assertThat(Finished.of(folder, Map.of(), List.of("bash", "-c", ".ci/release " + arguments))
                         .exitsWith(254))
                 .isEqualTo("release: " + message + "\n");
     }

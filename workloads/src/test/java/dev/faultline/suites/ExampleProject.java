@@ -78,7 +78,7 @@ record ExampleProject(Path folder, List<String> output) {
         String classPath = Files.readString(folder.resolve("target/failsafe-reports/TEST-" + type + ".xml"))
                 .replaceFirst("(?s).*name=\"surefire.test.class.path\" value=\"(.*?)\".*", "$1");
         return Stream.of(classPath.split(File.pathSeparator))
-                .filter(entry -> entry.endsWith(".jar") && !entry.startsWith(folder + File.separator))
+                .filter(entry -> entry.endsWith(".jar") && !entry.startsWith(folder.resolve("target") + File.separator))
                 .map(entry -> Path.of(entry).getFileName().toString())
                 .toList();
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class IsolatedRepository {
     private static final Pattern VERSION =
-            Pattern.compile("<artifactId>faultline</artifactId>\\s*<version>(.+?)</version>");
+            Pattern.compile("<artifactId>faultline-bom</artifactId>\\s*<version>(.+?)</version>");
 
     private final Path root;
     private final String version;
@@ -35,18 +35,25 @@ final class IsolatedRepository {
             throw new IllegalStateException("no version in " + top.resolve("pom.xml"));
         }
         IsolatedRepository repository = new IsolatedRepository(root, matcher.group(1));
+        withoutFaultline(root);
+        repository.add("faultline", top.resolve("pom.xml"), "pom");
+        for (Path folder : Modules.folders()) {
+            String module = Modules.artifactOf(folder);
+            repository.add(module, folder.resolve("pom.xml"), "pom");
+            if (Modules.hasJar(folder)) {
+                repository.add(module, folder.resolve("target/" + module + "-" + repository.version + ".jar"), "jar");
+            }
+        }
+        return repository;
+    }
+
+    /** Creates a repository with only the links. */
+    static void withoutFaultline(Path root) throws IOException {
         delete(root);
         Path users = users();
         Files.createDirectories(root.resolve("dev"));
         link(users, root);
         link(users.resolve("dev"), root.resolve("dev"));
-        repository.add("faultline", top.resolve("pom.xml"), "pom");
-        for (Path folder : Modules.folders()) {
-            String module = Modules.artifactOf(folder);
-            repository.add(module, folder.resolve("pom.xml"), "pom");
-            repository.add(module, folder.resolve("target/" + module + "-" + repository.version + ".jar"), "jar");
-        }
-        return repository;
     }
 
     Path root() {

@@ -13,13 +13,23 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
-  <!-- The versions of all below, as Faultline was tested with them. -->
+  <!-- Unpack a release's faultline-VERSION-maven.zip into this directory. -->
+  <repositories>
+    <repository>
+      <id>faultline</id>
+      <url>${project.baseUri}faultline-repository</url>
+      <releases>
+        <updatePolicy>always</updatePolicy>
+      </releases>
+    </repository>
+  </repositories>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>dev.faultline</groupId>
-        <artifactId>faultline</artifactId>
-        <version>${project.version}</version>
+        <artifactId>faultline-bom</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -41,11 +51,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <version>3.27.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -64,6 +76,12 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Otherwise a CI runner without Docker would skip the tests and pass. To skip them, use -Dfaultline.docker=optional. -->
+            <faultline.docker>required</faultline.docker>
+          </systemPropertyVariables>
+        </configuration>
         <executions>
           <execution>
             <goals>

@@ -26,7 +26,7 @@ class InitCommandTest {
         assertThat(ended.out()).contains(project.resolve("pom.xml").toString(), suite.toString());
         assertThat(project.resolve("pom.xml"))
                 .content()
-                .contains("<artifactId>faultline</artifactId>")
+                .contains("<artifactId>faultline-bom</artifactId>", "<faultline.docker>required<")
                 .containsPattern("<version>\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?</version>\\s*<type>pom</type>");
         String[] arguments = {"-d", folder.toString(), "-cp", System.getProperty("java.class.path"), suite.toString()};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))

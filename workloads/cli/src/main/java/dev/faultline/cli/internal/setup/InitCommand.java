@@ -228,8 +228,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private static int project(Path folder) throws IOException {
         JavaProject.writeTo(folder).forEach(System.out::println);
-        System.out.println("next: run mvn -Pdist install once in Faultline's source tree, then run here: mvn -f "
-                + folder.resolve("pom.xml").normalize() + " verify");
+        System.out.println("next: " + JavaProject.nextStep(folder));
         return ExitCode.VALID;
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
+import dev.faultline.harness.option.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,5 +47,17 @@ final class JavaProject {
             }
         }
         return written;
+    }
+
+    /** Says how to get the libraries and run the written project. A release has put its own version into the pom. */
+    static String nextStep(Path folder) throws IOException {
+        Path pom = folder.resolve("pom.xml").normalize();
+        String version =
+                Files.readString(pom).replaceFirst("(?s).*faultline-bom</artifactId>\\s*<version>(.+?)<.*", "$1");
+        String libraries = version.endsWith("-SNAPSHOT")
+                ? "run mvn -Pdist install once in Faultline's source tree"
+                : "unpack the release's faultline-" + version + "-maven.zip into "
+                        + pom.resolveSibling("faultline-repository");
+        return libraries + ", then run here: mvn -f " + Words.inShell(pom.toString()) + " verify";
     }
 }
