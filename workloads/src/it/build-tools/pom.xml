@@ -93,6 +93,11 @@
         </dependency>
         <dependency>
           <groupId>dev.faultline</groupId>
+          <artifactId>faultline-kafka</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.faultline</groupId>
           <artifactId>faultline-simulation</artifactId>
           <scope>test</scope>
         </dependency>

@@ -163,7 +163,7 @@ class ReleasedLibrariesIT {
                 .content()
                 .contains("netty", "jackson");
         assertThat(output)
-                .contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0")
+                .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0")
                 .doesNotContain("Faultline supports");
         assertThat(new ExampleProject(project, List.of()).jars("com.example.builds.ContainersIT"))
                 .anyMatch(jar -> jar.startsWith("junit-jupiter-api-" + junit))
@@ -180,7 +180,7 @@ class ReleasedLibrariesIT {
                 + " com.example.builds.OverlookedTest.staleReads";
 
         assertThat(shell(project, "gradle chaosTest").exitsWith(1))
-                .contains("6 tests completed, 4 failed\n", "did not examine the verdict", "again:  " + again)
+                .contains("7 tests completed, 4 failed\n", "did not examine the verdict", "again:  " + again)
                 .doesNotContain("ContainersIT");
         assertThat(shell(project, again).exitsWith(1)).contains("1 test completed, 1 failed", "again:  " + again);
     }

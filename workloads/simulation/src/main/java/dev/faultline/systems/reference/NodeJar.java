@@ -1,5 +1,6 @@
 package dev.faultline.systems.reference;
 
+import dev.faultline.harness.internal.NewerLibrary;
 import dev.faultline.node.real.Main;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -45,6 +46,10 @@ final class NodeJar {
 
     /** Returns the jar, which is built on first use. */
     static byte[] bytes() {
+        NewerLibrary.require(
+                NodeJar.class,
+                "io.netty.channel.nio.NioIoHandler",
+                "a reference cluster in containers needs Netty 4.2");
         return Made.BYTES;
     }
 

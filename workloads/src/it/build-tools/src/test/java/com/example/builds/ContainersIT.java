@@ -2,6 +2,7 @@ package com.example.builds;
 
 import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.harness.cluster.Ports;
@@ -16,14 +17,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Uses the versions of JUnit, Testcontainers, Jackson and Netty that the build has selected. */
-@ChaosTest(
-        workload = Register.class,
-        faults = "kill",
-        faultInterval = "3s",
-        faultHold = "2s",
-        seconds = 12,
-        rate = 30,
-        nodes = 1)
+@ChaosTest(workload = Register.class, faults = "kill", faultHold = "2s", seconds = 12, rate = 30, nodes = 1)
 class ContainersIT {
     static final SystemUnderTest STORE = Systems.of(
                     ContainersIT::etcd, (container, node, cluster) -> container.withEnv("ETCD_NAME", node.name()))
@@ -51,6 +45,16 @@ class ContainersIT {
         try (GenericContainer<?> etcd = etcd()) {
             etcd.start();
             assertThat(etcd.execInContainer("etcd", "--version").getStdout()).contains("etcd Version");
+        }
+    }
+
+    @Test
+    void onlyAnOldKafkaDriverIsRejected() {
+        Throwable thrown = catchThrowable(() -> ClientKinds.of("kafka://{host}:9092"));
+        if (System.getProperty("java.class.path").contains("kafka-clients-3.")) {
+            assertThat(thrown).hasMessageContaining("needs kafka-clients 4.1 or newer");
+        } else {
+            assertThat(thrown).isNull();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.systems.kafka;
 
+import dev.faultline.harness.internal.NewerLibrary;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import java.net.InetSocketAddress;
@@ -131,5 +132,12 @@ record ClientSettings(
 
     private int millis() {
         return Math.toIntExact(timeout.toMillis());
+    }
+
+    static void requireDriver() {
+        NewerLibrary.require(
+                ClientSettings.class,
+                "org.apache.kafka.clients.consumer.CloseOptions",
+                "Faultline's Kafka client needs kafka-clients 4.1");
     }
 }

@@ -81,6 +81,7 @@ public final class Kafka
 
     @Override
     public void requireConsistent(Options options) {
+        ClientSettings.requireDriver();
         ClientSettings.requireConsistent(options);
         RELEASES.requireSupported(options);
         if (isKafka3(options)

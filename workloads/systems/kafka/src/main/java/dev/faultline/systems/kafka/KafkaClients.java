@@ -46,6 +46,7 @@ public final class KafkaClients implements MessageLogs.Offered, BrokerQueues.Off
 
     /** Clients with credentials or TLS. */
     public KafkaClients(Function<Node, InetSocketAddress> server, Login login) {
+        ClientSettings.requireDriver();
         this.server = server;
         this.login = login;
     }

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,12 +97,11 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
     /** Creates those of the topics that do not exist, each with this number of partitions and of replicas. */
     void create(List<String> topics, int size) throws IOException {
         var wanted = new CreateTopicsRequestData().setTimeoutMs((int) patience.toMillis());
+        // The signature of the concrete class's method differs between versions of the driver.
+        Collection<CreatableTopic> created = wanted.topics();
         for (String topic : topics) {
-            wanted.topics()
-                    .add(new CreatableTopic()
-                            .setName(topic)
-                            .setNumPartitions(size)
-                            .setReplicationFactor((short) size));
+            created.add(
+                    new CreatableTopic().setName(topic).setNumPartitions(size).setReplicationFactor((short) size));
         }
         var answer = (CreateTopicsResponse) ask(new CreateTopicsRequest.Builder(wanted));
         for (var result : answer.data().topics()) {

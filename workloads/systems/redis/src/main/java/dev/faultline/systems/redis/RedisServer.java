@@ -51,8 +51,12 @@ record RedisServer(
                 .database(database)
                 .connectionTimeoutMillis((int) timeout.toMillis())
                 .socketTimeoutMillis((int) timeout.toMillis())
-                .serverDefaultProtocol()
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED);
+        try {
+            settings.serverDefaultProtocol();
+        } catch (NoSuchMethodError ignored) {
+            // An older Jedis, which a user's build may select, keeps the server's protocol by default.
+        }
         // Our trust manager checks the server's name. By default, the driver would also check the address of the proxy.
         tls.ifPresent(sockets -> settings.ssl(true).sslSocketFactory(sockets).sslParameters(new SSLParameters()));
         Jedis jedis = new Jedis(address, settings.build());
