@@ -324,6 +324,9 @@ class ChaosExtensionTest {
                         .hasMessageContainingAll("\nagain:  mvn", "@IgnoreVerdict", "faultline.verdict=ignored"))
                 .extracting(event -> event.getTestDescriptor().getDisplayName())
                 .containsExactlyInAnyOrder("assertsSomethingElse(ChaosRun)", "seed 42", "aborts(ChaosRun)");
+        assertThat(TestHistory.read(results).tracks())
+                .filteredOn(track -> track.tally().equals("failed 1 of 1"))
+                .hasSize(3);
     }
 
     /** Without a fault, this objective cannot be evaluated. */
