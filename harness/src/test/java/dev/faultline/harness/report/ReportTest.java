@@ -92,7 +92,9 @@ class ReportTest {
                         + Witness.of(run, run.verdict().violations().get(0))
                                 .culprit()
                                 .node() + " only")
-                .contains("0 of 600 datagrams on the 12 cut links");
+                .contains("was proved to be active from", "See the proof.")
+                .doesNotContain("0 of 600 datagrams");
+        assertThat(page.text("faults")).contains("0 of 600 datagrams on the 12 cut links");
         assertThat(page.text("all")).containsPattern("timeout[0-9]+ fail, [0-9]+ info");
         assertThat(page.text()).contains("./faultline analyze results/etcd-register/2026-11-22T15.30.11");
     }
@@ -123,7 +125,7 @@ class ReportTest {
                 .contains("acknowledged and gone")
                 .contains("does not have it")
                 .contains("The last read lacks it.")
-                .contains("p" + shows.process() + " on " + shows.node())
+                .contains("process " + shows.process() + " on " + shows.node())
                 .doesNotContain("No order", "no valid order");
         assertThat(page.text("timeline"))
                 .contains("The dashed line marks the violation at " + Figures.moment(lost.completedAt()));

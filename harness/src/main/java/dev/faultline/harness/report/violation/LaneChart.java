@@ -9,7 +9,6 @@ import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.TimeAxis;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.RunData;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -129,12 +128,12 @@ final class LaneChart {
         mark(html).close().close();
     }
 
-    /** The lane's process in the counterexample, or else at the time of the violation. */
+    /** The lane's process at the time of the violation. */
     private int process(KeyLanes.Lane lane) {
         return lanes.calls().stream()
                 .filter(call -> lanes.laneOf(call, run).equals(lane))
-                .min(Comparator.comparingInt((Call call) -> -witness.step(call))
-                        .thenComparingLong(call -> Math.abs(call.invokedAt() - witness.at())))
+                .reduce((earlier, later) ->
+                        later.invokedAt() <= witness.culprit().invokedAt() ? later : earlier)
                 .map(Call::process)
                 .orElse(lane.thread());
     }

@@ -31,6 +31,7 @@ final class ValueLane {
         html.open("div", "class", "row val")
                 .open("span")
                 .leaf("b", "value")
+                .leaf("span", " in one order", "class", "word")
                 .close()
                 .open("div", "class", "tr");
         for (Segment segment : segments()) {
