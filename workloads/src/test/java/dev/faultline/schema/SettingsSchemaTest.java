@@ -44,6 +44,7 @@ class SettingsSchemaTest {
             CLIENT + ", once: {@ command: ls}, leader: {@ url: 'http://{host}:80/'}",
             CLIENT + ", actions: {act: {@ type: fault, run: {@ local: ls}}}",
             CLIENT + ", backup: {@ take: ls, restore: ls}, monitoring: {@ scrape: 80}, guarantees: {@}",
+            CLIENT + ", assertions: {@ in: db}",
             "client: {@ probe: {@ request: GET /}, unique-ids: {@ request: POST /}}",
             "client: {login: {@ request: POST /, capture: {token: /token}}, probe: 'GET /{token}'}",
             "client: {set: {@ add: {@ request: 'PUT /{value}'}, read: {@ request: GET /}}}",
@@ -105,6 +106,7 @@ class SettingsSchemaTest {
             certificates: {cert-file: /c}   | false
             backup: {take: ls, restore: ls} | false
             monitoring: {scrape: 80}        | false
+            assertions: [db]                | false
             """)
     void a_setting_of_only_one_kind_of_file_is_rejected_in_the_other(String setting, boolean ofKubernetes)
             throws IOException {

@@ -8,6 +8,7 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.run.internal.assertions.AssertionCollector;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -38,6 +39,9 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
     @Override
     public void configure(CreateContainerCmd command, Cluster cluster) {
         service.configure(command, cluster, "");
+        if (service.asserts()) {
+            AssertionCollector.attach(command, cluster, service.name(), name());
+        }
     }
 
     @Override

@@ -221,4 +221,10 @@ record ComposeFile(
         depths.put(service.name(), depth);
         return depth;
     }
+
+    ComposeFile withAssertionsIn(List<String> names) {
+        Map<String, Service> changed = new LinkedHashMap<>(services);
+        changed.replaceAll((name, service) -> names.contains(name) ? service.withAssertions() : service);
+        return new ComposeFile(project, top, changed, missing, referenced);
+    }
 }

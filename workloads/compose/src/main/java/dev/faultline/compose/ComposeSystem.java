@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.clients.internal.PortClients;
+import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.Dependency;
 import dev.faultline.compose.internal.MonitoringSetting;
@@ -14,6 +15,7 @@ import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.image.BackupCommands;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Option;
+import dev.faultline.harness.run.internal.assertions.Assertions;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
@@ -98,10 +100,17 @@ public final class ComposeSystem {
      */
     static Described described(
             SourceFiles sources,
-            ComposeFile file,
+            ComposeFile written,
             Map<String, String> environment,
             BiFunction<String, Ports, Ports> reachable,
             BiFunction<String, Ports, Ports> awaited) {
+        Optional<Assertions> assertions = written.top()
+                .get(ComposeFile.SECTION)
+                .flatMap(section ->
+                        AssertionsSetting.of(section, written.services().keySet()));
+        ComposeFile file = assertions
+                .map(given -> written.withAssertionsIn(given.services()))
+                .orElse(written);
         FileSecrets secrets = FileSecrets.of(file, sources);
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         settings.groups()
@@ -133,6 +142,7 @@ public final class ComposeSystem {
                         MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
                         PortableFile.of(file, sources, secrets, variables).asFile(),
                         auxiliaries(file, settings)));
+        assertions.ifPresent(given -> systems.client(Assertions.Source.class, () -> given));
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(systems.build(), file.missing());

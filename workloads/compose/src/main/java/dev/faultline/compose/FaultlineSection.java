@@ -5,6 +5,7 @@ import dev.faultline.clients.ClientKinds;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.command.Command;
 import dev.faultline.clients.internal.PortClients;
+import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
@@ -74,6 +75,7 @@ record FaultlineSection(
             "options",
             StatedGuarantees.KEY,
             MonitoringSetting.KEY,
+            AssertionsSetting.KEY,
             "starts-within",
             "restarts-within",
             "rate",

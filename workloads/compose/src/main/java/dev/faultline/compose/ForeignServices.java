@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.CommandProbe;
 import dev.faultline.compose.internal.MonitoringSetting;
@@ -47,7 +48,7 @@ public final class ForeignServices {
 
     /** These settings need containers that Faultline itself creates. */
     private static final List<String> UNSUPPORTED =
-            List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY);
+            List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY, AssertionsSetting.KEY);
 
     private final ComposeFile file;
     private final FileSecrets secrets;

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import static java.util.Objects.requireNonNull;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.ExecCreateCmd;
@@ -8,6 +10,7 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guest;
+import dev.faultline.harness.run.internal.assertions.AssertionCollector;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,6 +26,13 @@ record ServiceGuest(Service service, Node node, Optional<Certificates> certifica
     @Override
     public void configure(CreateContainerCmd command, Node node, Cluster cluster) {
         service.configure(command, cluster, node.name());
+        if (service.asserts()) {
+            AssertionCollector.attach(
+                    command,
+                    cluster,
+                    service.name(),
+                    requireNonNull(node.member()).name());
+        }
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param ports the ports that the file declares for it
  * @param host its host name and name resolution
  * @param trait the remaining settings of its container
+ * @param asserts whether its assertions are collected
  */
 public record Service(
         Setting at,
@@ -25,7 +26,8 @@ public record Service(
         List<Dependency> needs,
         Mounts mounts,
         HostSettings host,
-        ContainerSetting trait) {
+        ContainerSetting trait,
+        boolean asserts) {
 
     /**
      * Reads a service.
@@ -51,7 +53,12 @@ public record Service(
                         ResourceLimits.of(service),
                         Privileges.of(service),
                         HealthCheckSetting.of(service),
-                        HostNames.ofContainer(service))));
+                        HostNames.ofContainer(service))),
+                false);
+    }
+
+    public Service withAssertions() {
+        return new Service(at, image, replicas, ports, needs, mounts, host, trait, true);
     }
 
     public String name() {

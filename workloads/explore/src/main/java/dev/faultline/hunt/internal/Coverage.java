@@ -30,6 +30,7 @@ public final class Coverage {
     private final Map<String, Long> symptoms = new LinkedHashMap<>();
     private final SortedSet<String> pointsSeen = new TreeSet<>();
     private final SortedSet<String> pointsTried = new TreeSet<>();
+    private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
     private boolean agedInVain;
     private boolean aged;
     private Tally total = Tally.NONE;
@@ -59,6 +60,10 @@ public final class Coverage {
         missedFailovers += result.missedFailover() ? 1 : 0;
         result.symptoms().forEach(symptom -> symptoms.merge(symptom, 1L, Long::sum));
         Observed seen = result.observed();
+        // An inconclusive round could have hidden what went wrong in the state that it reached.
+        if (result.isConclusive()) {
+            seen.checks().forEach((name, state) -> checks.merge('"' + name + '"', state, CheckCoverage.BEST));
+        }
         pointsSeen.addAll(seen.points().keySet());
         if (result.isConclusive() || result.violated()) {
             seen.sprung().forEach(trap -> pointsTried.add(trap.split(" ", 2)[1]));
@@ -155,6 +160,10 @@ public final class Coverage {
         if (!stuck.isEmpty()) {
             return Optional.of("every round of these workloads was inconclusive: " + String.join(", ", stuck));
         }
+        List<String> neverHeld = names(checks, CheckCoverage.REQUIRED::equals);
+        if (!neverHeld.isEmpty()) {
+            return Optional.of("these checks held in no conclusive round: " + String.join(", ", neverHeld));
+        }
         boolean trapsNamed = scope.reach().traps().stream().anyMatch(effect -> effect != TrapEffect.KILL);
         if (trapsNamed
                 && pointsTried.isEmpty()
@@ -177,6 +186,7 @@ public final class Coverage {
                 lines,
                 "faults that were not proved to take effect in a conclusive round",
                 names(faults, count -> count == 0));
+        add(lines, "checks that held in no conclusive round", names(checks, state -> state != CheckCoverage.REACHED));
         if (missedFailovers > 0) {
             long rounds = styles.getOrDefault(Style.FAILOVER.word(), Tally.NONE).rounds();
             lines.add("availability: in " + missedFailovers + " of " + rounds

@@ -7,6 +7,7 @@ import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,15 +34,17 @@ import java.util.stream.Stream;
  * @param sprung the traps that sprang, each as its effect and its point
  * @param lines how often the nodes logged each phrase
  * @param createdFilesUndisturbed whether a node created a file under load before any fault, as it does for a snapshot or a new log
+ * @param checks the named checks that some round has to reach
  */
 public record Observed(
         Map<String, Long> points,
         Set<String> startPoints,
         List<String> sprung,
         Map<String, Long> lines,
-        boolean createdFilesUndisturbed) {
+        boolean createdFilesUndisturbed,
+        Map<String, CheckCoverage> checks) {
     /** That of a simulated round, or of one that crashed. */
-    static final Observed NOTHING = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false);
+    static final Observed NOTHING = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of());
 
     /** Words without numbers or punctuation are the same in every run, and need no quoting in a regular expression. */
     private static final Pattern PHRASE = Pattern.compile("\\b[A-Za-z]{2,}(?: [A-Za-z]+){2,7}\\b");
@@ -71,7 +74,8 @@ public record Observed(
                 seen.underLoad().stream()
                         .anyMatch(one -> one.point().startsWith("create ")
                                 && one.firstMillis() > WARM_MILLIS
-                                && one.firstMillis() < firstFault));
+                                && one.firstMillis() < firstFault),
+                CheckCoverage.of(CheckRecord.read(folder)));
     }
 
     /** What a trap was proved to do. One that found no write to tear was a plain power failure. */

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of one round, as stored in {@code hunt.json}.
  *
- * @param verdict {@code valid}, {@code invalid}, {@code unknown} or {@code crashed}
+ * @param verdict {@code valid}, {@code invalid}, {@code unknown} or {@code crashed}; it leaves the {@code sometimes} checks to the
+ *     whole hunt
  * @param reason the verdict's sentence
  * @param ok the number of operations that succeeded
  * @param faultsProved by allowed kind of fault, how many were proved to have taken effect
@@ -89,7 +90,8 @@ public record RoundResult(
         long ok = verdict.operations().values().stream()
                 .mapToLong(VerdictRecord.Counts::ok)
                 .sum();
-        boolean unknown = outcome.verdict().equals("unknown");
+        String word = scope.reach().realTime() && Results.lacksOnlySometimes(verdict) ? "valid" : outcome.verdict();
+        boolean unknown = word.equals("unknown");
         List<String> symptoms = Symptoms.of(verdict);
         Test test = round.test();
         return new RoundResult(
@@ -98,7 +100,7 @@ public record RoundResult(
                 round.style().word(),
                 test.shape().clients(),
                 test.shape().rate(),
-                outcome.verdict(),
+                word,
                 checked ? outcome.sentence() : crashReason(outcome, folder),
                 ok,
                 proved(faults, scope),

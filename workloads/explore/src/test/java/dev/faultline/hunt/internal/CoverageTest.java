@@ -4,6 +4,10 @@ import static dev.faultline.hunt.internal.Hunts.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckRecord.Phase;
+import dev.faultline.harness.store.internal.CheckRecord.When;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,35 @@ class CoverageTest {
         Coverage coverage = new Coverage(SCOPE);
         Stream.of(rounds).forEach(coverage::add);
         return coverage.record(1, "hunt", 1, null, List.of()).verdict();
+    }
+
+    private static RoundResult checked(String verdict, When when, Phase phase, Outcome outcome) {
+        return Hunts.checked(verdict, new CheckRecord("a retry", when, phase, outcome, null, null, ""));
+    }
+
+    @Test
+    void a_sometimes_check_must_hold_in_one_conclusive_round() {
+        RoundResult missed = checked("valid", When.SOMETIMES, Phase.FINAL, Outcome.FALSE);
+
+        assertThat(verdict(missed, missed)).isEqualTo("unknown");
+        assertThat(verdict(missed, checked("valid", When.SOMETIMES, Phase.LOAD, Outcome.TRUE), missed))
+                .isEqualTo("valid");
+        assertThat(verdict(missed, checked("unknown", When.SOMETIMES, Phase.LOAD, Outcome.TRUE), missed))
+                .isEqualTo("unknown");
+    }
+
+    @Test
+    void an_assertion_must_be_reached_only_if_it_is_required() {
+        RoundResult missed = checked("valid", When.SOMETIMES, Phase.REPORTED, Outcome.REQUIRED);
+        Coverage optional = new Coverage(SCOPE);
+        optional.add(checked("valid", When.SOMETIMES, Phase.REPORTED, Outcome.NO_ANSWER));
+        HuntRecord hunt = optional.record(1, "hunt", 1, null, List.of());
+
+        assertThat(verdict(missed)).isEqualTo("unknown");
+        assertThat(verdict(missed, checked("valid", When.ALWAYS, Phase.REPORTED, Outcome.TRUE)))
+                .isEqualTo("valid");
+        assertThat(hunt.verdict()).isEqualTo("valid");
+        assertThat(hunt.notCovered()).contains("checks that held in no conclusive round: \"a retry\"");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.faultline.hunt.internal;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.workloads.append.Append;
@@ -10,6 +11,7 @@ import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.register.Register;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Scopes and round results for tests. */
 final class Hunts {
@@ -46,6 +48,16 @@ final class Hunts {
     }
 
     static RoundResult result(String workload, String style, String verdict, long ok, long kills) {
+        return result(workload, style, verdict, ok, kills, Observed.NOTHING);
+    }
+
+    static RoundResult checked(String verdict, CheckRecord record) {
+        var seen = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, CheckCoverage.of(List.of(record)));
+        return result("register", "mix", verdict, 100, 1, seen);
+    }
+
+    private static RoundResult result(
+            String workload, String style, String verdict, long ok, long kills, Observed seen) {
         return new RoundResult(
                 1,
                 workload,
@@ -63,7 +75,7 @@ final class Hunts {
                 null,
                 List.of(),
                 false,
-                Observed.NOTHING);
+                seen);
     }
 
     static RoundResult troubled(String style, boolean starved, boolean missedFailover, boolean suspicious) {

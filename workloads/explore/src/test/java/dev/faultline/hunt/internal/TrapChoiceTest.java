@@ -26,7 +26,8 @@ class TrapChoiceTest {
                 Set.of("sync db"),
                 List.of(sprung),
                 Map.of("became leader at term", 3L, "sent a heartbeat", 900L),
-                false);
+                false,
+                Map.of());
     }
 
     private static Map<String, Long> points(int count) {

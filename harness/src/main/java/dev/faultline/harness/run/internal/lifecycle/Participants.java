@@ -7,6 +7,8 @@ import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.assertions.AssertionRecorder;
+import dev.faultline.harness.run.internal.assertions.Assertions;
 import dev.faultline.harness.run.internal.balancing.RequestCounter;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
 import dev.faultline.harness.run.internal.checks.CheckRunner;
@@ -25,6 +27,9 @@ public final class Participants {
         Test test = run.test;
         List<Participant> all = new ArrayList<>();
         test.settings().find(Setting.BACKUP_AT).ifPresent(at -> all.add(new BackupDrill(run, at)));
+        if (test.system() instanceof Assertions.Source source) {
+            all.add(new AssertionRecorder(source.assertions(), run.folder));
+        }
         if (test.capture()) {
             all.add(new PacketCapture(run.folder, run.clock, run.progress::note));
         }

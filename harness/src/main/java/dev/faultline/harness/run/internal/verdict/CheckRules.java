@@ -81,9 +81,7 @@ final class CheckRules {
         }
         return new Result.Doubt(
                 Cause.CHECK_UNANSWERED,
-                subject
-                        + (check.isReported() ? " was never reached" : " gave no answer after the recovery")
-                        + output(last));
+                subject + " gave no answer" + (check.isReported() ? "" : " after the recovery") + output(last));
     }
 
     private static String sentence(CheckRecord record, StoredRun run) {

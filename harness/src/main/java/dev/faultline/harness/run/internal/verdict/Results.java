@@ -65,6 +65,19 @@ public final class Results {
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 
+    /** Whether the run would be valid if its {@code sometimes} checks had held. */
+    public static boolean lacksOnlySometimes(VerdictRecord verdict) {
+        List<String> neverHeld = verdict.causes().stream()
+                .filter(cause -> cause.code().equals(Cause.CHECK_NEVER_HELD.code()))
+                .map(Reason::sentence)
+                .toList();
+        return !neverHeld.isEmpty()
+                && verdict.findings().stream()
+                        .allMatch(found -> found.verdict().equals("valid")
+                                || (found.checker().equals(PROOF)
+                                        && neverHeld.equals(found.details().get("causes"))));
+    }
+
     /** These results and further remarks. */
     Results and(List<Result> remarks) {
         return new Results(Stream.concat(results.stream(), remarks.stream()).toList());

@@ -59,6 +59,17 @@ class CheckRulesTest {
         assertThat(codes(withCheck(when, results))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"FINAL FALSE 21, true, true", "FINAL FALSE 21, false, false", "FINAL NO_ANSWER 21, true, false"})
+    void a_hunt_may_excuse_a_sometimes_check_that_never_held_but_no_other_doubt(
+            String results, boolean alone, boolean excused) throws IOException {
+        CheckRecord silent = CheckRecord.reported("assertions", When.ALWAYS, Outcome.REQUIRED, null, "");
+        var run = withCheck(When.SOMETIMES, results)
+                .file(folder -> CheckRecord.append(folder, alone ? List.of() : List.of(silent)));
+
+        assertThat(Results.lacksOnlySometimes(run.verdict(directory))).isEqualTo(excused);
+    }
+
     @Test
     void a_false_check_is_reported_with_its_output_and_the_faults_before_it() throws IOException {
         assertThat(withCheck(When.ALWAYS, "LOAD FALSE 7").verdict(directory).sentence())

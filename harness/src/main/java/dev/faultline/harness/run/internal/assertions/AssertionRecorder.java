@@ -1,0 +1,41 @@
+package dev.faultline.harness.run.internal.assertions;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CheckRecord;
+
+/** Starts the collector before the servers, and stores their assertions at the end of the run. */
+public final class AssertionRecorder implements Participant {
+    private final Assertions settings;
+    private final RunFolder folder;
+    private long origin = Long.MAX_VALUE;
+
+    public AssertionRecorder(Assertions settings, RunFolder folder) {
+        this.settings = settings;
+        this.folder = folder;
+    }
+
+    @Override
+    public void beforeStart(Field field) {
+        Guests.of(field.cluster()).start(new AssertionCollector(field.cluster()));
+    }
+
+    @Override
+    public void loadStarted(Field field, long origin) {
+        this.origin = origin;
+    }
+
+    @Override
+    public void beforeTearDown(Cluster cluster) {
+        SdkOutput output = new SdkOutput(settings, origin);
+        try {
+            new AssertionCollector(cluster).read(output::add);
+        } catch (RuntimeException e) {
+            output.markIncomplete("they could not be collected: " + e.getMessage());
+        }
+        CheckRecord.append(folder, output.results());
+    }
+}
