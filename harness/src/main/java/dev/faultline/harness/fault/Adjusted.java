@@ -56,6 +56,11 @@ record Adjusted(FaultKind whole, List<List<String>> shapes, Duration hold, List<
     }
 
     @Override
+    public List<String> clientShapes() {
+        return whole.clientShapes();
+    }
+
+    @Override
     public Optional<Target> target() {
         return whole.target();
     }

@@ -53,6 +53,19 @@ public interface FaultKind {
         return new Adjusted(this, List.of(List.of(shape)), hold());
     }
 
+    /**
+     * The shapes that hit only the connections of clients. A test may name them for any system with a client port,
+     * whatever {@link #nodesMin} and {@link #possibleOn} say.
+     */
+    default List<String> clientShapes() {
+        return List.of();
+    }
+
+    /** A copy of this kind whose random faults have its {@link #clientShapes}, beginning with the first. */
+    default FaultKind onClients() {
+        return new Adjusted(this, clientShapes().stream().map(List::of).toList(), hold());
+    }
+
     /** The target of all its random faults, such as the leader; empty if the test chooses the targets. */
     default Optional<Target> target() {
         return Optional.empty();

@@ -183,7 +183,9 @@ public final class ScheduleFile {
 
     private static void enough(Fields fields, Scheduled next, List<FaultKind> kinds, int nodes) {
         for (FaultKind kind : kinds) {
-            if (kind.name().equals(next.kind()) && nodes < kind.nodesMin()) {
+            if (kind.name().equals(next.kind())
+                    && nodes < kind.nodesMin()
+                    && !kind.clientShapes().contains(next.fault().shape())) {
                 throw fields.wrong(
                         "kind", "a " + kind.name() + " needs at least " + kind.nodesMin() + " nodes, not " + nodes);
             }
@@ -198,7 +200,7 @@ public final class ScheduleFile {
                 "kind",
                 "fault of " + system.name(),
                 kinds.stream()
-                        .filter(kind -> kind.possibleOn(system))
+                        .filter(kind -> kind.possibleOn(system) || hitsOnlyClients(fields, kind, system))
                         .map(FaultKind::name)
                         .sorted()
                         .toList());
@@ -230,6 +232,12 @@ public final class ScheduleFile {
                     "this fault depends on the leader, but " + system.name() + " does not report one");
         }
         return scheduled;
+    }
+
+    private static boolean hitsOnlyClients(Fields fields, FaultKind kind, SystemUnderTest system) {
+        return fields.has("shape")
+                && kind.clientShapes().contains(fields.word("shape"))
+                && !system.ports().client().isEmpty();
     }
 
     private static void requireFit(Fields fields, Fault fault, List<FaultKind> kinds) {

@@ -93,6 +93,7 @@ class ScheduleFileTest {
                 new SlowClients(nodes("n1", "n3"), LATENCY, JITTER),
                 new Kill(nodes("n1", "n2", "n3")),
                 new Pause(nodes("n3")),
+                Faults.named("partition").draw("client", nodes("n1"), THREE, new Seed(1).dice()),
                 new PortCut(new Cut("ring", nodes("n1"), Links.oneWay("n1", "n2"), List.of()), 2888),
                 new Cut("ring", nodes("n1"), Links.oneWay("n1", "n2"), List.of()),
                 new Loss("link", nodes("n2"), Links.oneWay("n1", "n2"), 0.3),
@@ -310,7 +311,7 @@ class ScheduleFileTest {
         "kind": 7                                        ! kind: must be a string, not 7
         "kind": "slow", "shape": "lnk"                   ! shape: no shape of slow "lnk" (link, client, jitter, jitter-client, bandwidth, bandwidth-client, slicer, slicer-client)
         "kind": "slow"                                   ! shape: is missing (link, client, jitter, jitter-client, bandwidth, bandwidth-client, slicer, slicer-client)
-        "kind": "partition", "shape": "oneway"           ! shape: no shape of partition "oneway" (one, split, halves, shatter, one-way, bridge, ring, link, random)
+        "kind": "partition", "shape": "oneway"           ! shape: no shape of partition "oneway" (one, split, halves, shatter, one-way, bridge, ring, link, random, client)
         "kind": "kill", "target": ["n1"]                 ! target: no such field (kind, shape, atMillis, holdMillis, targets, on, delayMillis, times)
         "kind": "kill", "latencyMillis": 5               ! latencyMillis: no such field (kind, shape, atMillis, holdMillis, targets, on, delayMillis, times)
         "kind": "kill", "holdMillis": 1                  ! atMillis: is missing

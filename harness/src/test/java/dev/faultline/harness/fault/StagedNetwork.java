@@ -10,6 +10,7 @@ import dev.faultline.harness.net.Network;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.Traffic;
 import dev.faultline.harness.net.Transfer;
+import dev.faultline.harness.net.internal.ClientFirewall;
 import dev.faultline.harness.net.internal.PortFirewall;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -412,6 +413,30 @@ public final class StagedNetwork implements Network, PortFirewall {
     @Override
     public long dropped(Set<Link> links, int port) {
         return countsDrops ? portBlocked.size() : 0;
+    }
+
+    @Override
+    public ClientFirewall ofClients(String node) {
+        return new ClientFirewall() {
+            @Override
+            public void block() {
+                if (leaking.isEmpty()) {
+                    connections.impair(Set.of(node), new Impairment.HalfOpen());
+                }
+            }
+
+            @Override
+            public void unblock() {
+                if (neverMended.isEmpty()) {
+                    connections.unimpair(Set.of(node));
+                }
+            }
+
+            @Override
+            public long dropped() {
+                return countsDrops ? 1 : 0;
+            }
+        };
     }
 
     @Override

@@ -54,6 +54,6 @@ class TraitsTest {
     void a_kind_with_another_hold_keeps_every_trait() {
         assertThat(Stream.of(Adjusted.class.getMethods()).filter(Method::isDefault))
                 .extracting(Method::getName)
-                .containsExactlyInAnyOrder("holding", "inShape", "aimedAt");
+                .containsExactlyInAnyOrder("holding", "inShape", "onClients", "aimedAt");
     }
 }

@@ -9,6 +9,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.NetworkException;
+import dev.faultline.harness.net.internal.ClientFirewall;
 import dev.faultline.harness.net.internal.ConnectionResets;
 import dev.faultline.harness.net.internal.Detours;
 import dev.faultline.harness.net.internal.PortFirewall;
@@ -242,6 +243,11 @@ public final class ProxiedNetwork extends ProbedNetwork
     public void unblock(Set<Link> links, int port) {
         onLinks.forget("block " + port, links);
         atBothEnds(links, Rules.Drop.port(port), ProxiedNode::mend);
+    }
+
+    @Override
+    public ClientFirewall ofClients(String name) {
+        return new ClientDrops(node(name));
     }
 
     @Override

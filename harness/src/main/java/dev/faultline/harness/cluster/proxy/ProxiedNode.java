@@ -263,7 +263,7 @@ final class ProxiedNode {
         return Chains.parse(orThrow("iptables-save", saved));
     }
 
-    private void restore(String rules) {
+    void restore(String rules) {
         orThrow("iptables-restore", tryRestore(rules));
     }
 

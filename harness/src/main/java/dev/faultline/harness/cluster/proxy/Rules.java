@@ -142,7 +142,7 @@ final class Rules {
                 .toList());
     }
 
-    private static String mangle(List<String> lines) {
+    static String mangle(List<String> lines) {
         return "*mangle\n" + String.join("\n", lines) + "\nCOMMIT\n";
     }
 

@@ -56,6 +56,11 @@ interface BrokenConnections extends Fault {
     }
 
     @Override
+    default Set<String> closedToClients() {
+        return reach().ofClients() ? targets() : Set.of();
+    }
+
+    @Override
     default Map<String, Object> fields() {
         return reach().fields(Map.of());
     }

@@ -48,11 +48,16 @@ public final class Connection implements FaultKind {
     }
 
     @Override
+    public List<String> clientShapes() {
+        return List.of("reset-client", "half-open-client");
+    }
+
+    @Override
     public Duration hold() {
         return Duration.ofSeconds(5);
     }
 
-    /** With a single node, no client would be served during the fault. */
+    /** A single node can have only the {@link #clientShapes}. */
     @Override
     public int nodesMin() {
         return 2;

@@ -65,6 +65,16 @@ public final class Partition implements FaultKind {
         return List.of(List.of("nodes", "halves", "one-way"), PARTIAL);
     }
 
+    @Override
+    public List<String> shapesOnRequest() {
+        return clientShapes();
+    }
+
+    @Override
+    public List<String> clientShapes() {
+        return List.of(ClientCut.SHAPE);
+    }
+
     /** A shorter partition would not make a node stale. */
     @Override
     public Duration hold() {
@@ -83,6 +93,9 @@ public final class Partition implements FaultKind {
 
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
+        if (shape.equals(ClientCut.SHAPE)) {
+            return new ClientCut(targets);
+        }
         boolean outward = dice.below(2) == 0;
         if (PARTIAL.contains(shape)) {
             return partialCut(shape, nodes, targets, outward, dice);
@@ -118,6 +131,10 @@ public final class Partition implements FaultKind {
     /** Halves, rings and bridges need peers. Other nodes are separated from the targets, in one direction or in both. */
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
+        if (shape.equals(ClientCut.SHAPE)) {
+            // The clients of an inner group are the groups that call it.
+            return draw(site.hasClients() ? shape : "nodes", site.targets(), site.nodes(), dice);
+        }
         if (site.amongPeers() || !shape.equals("one-way")) {
             return draw(site.amongPeers() ? shape : "nodes", site.targets(), site.nodes(), dice);
         }
@@ -195,12 +212,14 @@ public final class Partition implements FaultKind {
 
     @Override
     public List<Form> forms() {
-        return List.of(new Form(
-                "Cut",
-                NAME,
-                Stream.concat(SIDED.stream(), PARTIAL.stream()).toList(),
-                List.of("targets", "sides", "links", "port"),
-                f -> f.has("port") ? new PortCut(read(f), (int) f.whole("port", 1, PORT_MAX)) : read(f)));
+        return List.of(
+                new Form(
+                        "Cut",
+                        NAME,
+                        Stream.concat(SIDED.stream(), PARTIAL.stream()).toList(),
+                        List.of("targets", "sides", "links", "port"),
+                        f -> f.has("port") ? new PortCut(read(f), (int) f.whole("port", 1, PORT_MAX)) : read(f)),
+                new Form("ClientCut", NAME, clientShapes(), List.of("targets"), ClientCut::read));
     }
 
     /**

@@ -66,6 +66,11 @@ public final class Slow implements FaultKind {
     }
 
     @Override
+    public List<String> clientShapes() {
+        return List.of("client", "jitter-client", "bandwidth-client", "slicer-client");
+    }
+
+    @Override
     public Duration hold() {
         return Duration.ofSeconds(4);
     }

@@ -17,4 +17,7 @@ public interface PortFirewall {
 
     /** Whether the link's receiver accepts or refuses a connection to this port from the link's sender within the timeout. */
     boolean responds(Link link, int port, Duration timeout);
+
+    /** The firewall in front of this node's client ports. */
+    ClientFirewall ofClients(String node);
 }

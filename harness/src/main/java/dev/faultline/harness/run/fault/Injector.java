@@ -14,6 +14,7 @@ import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.Firing;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -243,7 +244,8 @@ final class Injector {
 
     private Quorums quorums() {
         List<String> nodes = field.cluster().names();
-        return Quorums.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()));
+        return Quorums.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()))
+                .needingAll(field.system() instanceof ServesOneApplication);
     }
 
     /** The known leaders, as soon as they suffice or an election has had its time. */

@@ -24,19 +24,24 @@ import java.util.stream.Collectors;
  * node works and can answer clients. A system without groups is a single group.
  *
  * @param leaders the nodes that were known to lead before the faults
+ * @param needsAll whether each request may need every node, so that the system should serve only if no fault cuts one off
  */
-record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<String> leaders) {
+record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<String> leaders, boolean needsAll) {
 
     /** @param quorum how many nodes the system needs if it has no groups */
     static Quorums of(Topology topology, List<String> nodes, int quorum) {
         List<Group> groups = topology.groups().isEmpty()
                 ? List.of(new Group("", nodes, quorum, List.of(), false))
                 : topology.groups();
-        return new Quorums(nodes, groups, topology.entryAmong(nodes), Set.of());
+        return new Quorums(nodes, groups, topology.entryAmong(nodes), Set.of(), false);
     }
 
     Quorums ledBy(Collection<String> known) {
-        return new Quorums(nodes, groups, entry, Set.copyOf(known));
+        return new Quorums(nodes, groups, entry, Set.copyOf(known), needsAll);
+    }
+
+    Quorums needingAll(boolean all) {
+        return new Quorums(nodes, groups, entry, leaders, all);
     }
 
     /** The nodes that work while all these faults are active; empty if the system need not serve. */
@@ -69,7 +74,8 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
                 .filter(node -> faults.stream()
                         .noneMatch(fault -> fault.closedToClients().contains(node)))
                 .toList();
-        return Collections.disjoint(open, working)
+        boolean whole = open.equals(entry) && working.containsAll(nodes) && cut.isEmpty();
+        return Collections.disjoint(open, working) || (needsAll && !whole)
                 ? List.of()
                 : nodes.stream().filter(working::contains).toList();
     }

@@ -9,6 +9,7 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.network.Cut;
+import dev.faultline.harness.fault.network.Reset;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.net.Links;
 import java.util.ArrayList;
@@ -66,6 +67,21 @@ class QuorumsTest {
         assertThat(twoEntries.left(List.of(new Closed("n1")))).isNotEmpty();
         assertThat(twoEntries.left(List.of(new Closed("n1"), new Closed("n2")))).isEmpty();
         assertThat(SHOP.left(List.of(new Closed("n1")))).isEmpty();
+    }
+
+    @Test
+    void resetting_the_clients_of_the_only_entry_excuses_the_outage() {
+        assertThat(SHOP.left(List.of(new Reset(new TreeSet<>(List.of("n1")), new TreeSet<>()))))
+                .isEmpty();
+    }
+
+    @Test
+    void an_application_may_need_every_one_of_its_containers() {
+        Quorums containers = Quorums.of(Topology.NONE, List.of("n1", "n2"), 1).needingAll(true);
+
+        assertThat(containers.left(List.of())).hasSize(2);
+        assertThat(containers.left(List.of(kill("n2")))).isEmpty();
+        assertThat(containers.left(List.of(new Closed("n2")))).isEmpty();
     }
 
     private record Closed(String summary) implements Fault {

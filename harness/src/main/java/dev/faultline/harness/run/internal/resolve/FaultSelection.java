@@ -11,6 +11,7 @@ import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,14 +122,19 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
                 ? settings.find(Setting.FAULT_HOLD).map(lossy::provableIn).orElse(named)
                 : named;
         requireCertificates("--faults", kind);
-        if (!kind.possibleOn(system)) {
+        List<String> clientShapes = system.ports().client().isEmpty() ? List.of() : kind.clientShapes();
+        boolean onClients = parts.length == 1
+                ? system instanceof ServesOneApplication && !clientShapes.isEmpty()
+                : clientShapes.contains(parts[1]);
+        if (!onClients && !kind.possibleOn(system)) {
             throw Words.unknown(
                     "--faults", "fault of " + system.name(), name, Faults.namesOn(system, Faults.available(system)));
         }
         requireInjected("--faults", name);
-        if (nodes < kind.nodesMin()) {
+        if (!onClients && nodes < kind.nodesMin()) {
+            String hint = clientShapes.isEmpty() ? "" : "; " + name + ":" + clientShapes.get(0) + " needs only one";
             throw new IllegalArgumentException(
-                    "--faults: a " + name + " needs at least " + kind.nodesMin() + " nodes, not " + nodes);
+                    "--faults: a " + name + " needs at least " + kind.nodesMin() + " nodes, not " + nodes + hint);
         }
         if (most(kind) == 0) {
             String option = kind.listedBy().orElse("");
@@ -140,7 +146,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
             throw new IllegalArgumentException("--faults: " + name + " needs --option " + option + like);
         }
         Lacking lacking = provider.lacking(List.of(name));
-        FaultKind chosen = parts.length == 1 ? kind : inShape(kind, parts[1]);
+        FaultKind chosen = parts.length > 1 ? inShape(kind, parts[1]) : onClients ? kind.onClients() : kind;
         requireAvailable("--faults", word, lacking.of(chosen));
         return held(lacking.without(chosen));
     }

@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.resolve;
 
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.fault.Lacking;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,6 +29,10 @@ public record ProviderSupport(
     }
 
     Lacking lacking(List<String> kinds) {
-        return new Lacking(unavailable.apply(kinds));
+        Map<String, String> reasons = new HashMap<>(unavailable.apply(kinds));
+        if (!offers(Capability.LOCAL_CONTAINERS)) {
+            reasons.put("partition/client", "it needs containers on this machine; use the provider docker");
+        }
+        return new Lacking(reasons);
     }
 }
