@@ -609,6 +609,9 @@
             <!-- A failed test is never run again: that would hide a verdict. Only a cluster that the engine failed to make is retried. -->
             <environmentVariables>
               <FAULTLINE_CLUSTER_RETRIES>1</FAULTLINE_CLUSTER_RETRIES>
+              <!-- Otherwise Testcontainers would pull images of its own from a registry. -->
+              <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+              <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
               <!-- The suites, and the programs that they start, print every detail on unwrapped lines. -->
               <FAULTLINE_VERBOSE>1</FAULTLINE_VERBOSE>
             </environmentVariables>

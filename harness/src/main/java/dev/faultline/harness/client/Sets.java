@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Options;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.Callable;
 
 /**
  * One set of whole numbers as one node serves it, from which nothing is ever removed. Methods throw
@@ -15,6 +16,24 @@ public interface Sets extends Service {
 
     /** Every element, in any order. */
     Collection<Long> read() throws Exception;
+
+    /** A set that consists of two methods, as in {@code Sets.of(orders::place, orders::ids)}. Closing it does nothing. */
+    static Sets of(Write add, Callable<? extends Collection<? extends Number>> read) {
+        return new Sets() {
+            @Override
+            public void add(long element) throws Exception {
+                add.write(element);
+            }
+
+            @Override
+            public Collection<Long> read() throws Exception {
+                return read.call().stream().map(Number::longValue).toList();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
 
     /** A system that offers a set. */
     interface Offered extends ReadGuarantee.Stated {

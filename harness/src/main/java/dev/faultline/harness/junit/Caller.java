@@ -30,6 +30,7 @@ final class Caller {
     static String again(long seed) {
         List<StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(all -> all.filter(frame -> !frame.getDeclaringClass().equals(Chaos.class)
+                                && !frame.getDeclaringClass().equals(ChaosContainers.class)
                                 && !frame.getDeclaringClass().equals(Caller.class))
                         .toList());
         Optional<StackFrame> test = frames.stream()

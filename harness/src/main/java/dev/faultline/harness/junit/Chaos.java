@@ -1,10 +1,14 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.Write;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.junit.internal.LambdaLoad;
+import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -18,10 +22,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,18 +44,56 @@ import org.jspecify.annotations.Nullable;
 public final class Chaos {
     private final SystemUnderTest system;
     private final TestBuilder test;
+    private final Launcher launcher;
     private TestSettings settings = TestSettings.DEFAULTS;
     private Path results = Settings.results();
     private @Nullable Long seed;
 
-    private Chaos(SystemUnderTest system, Workload<?> workload) {
+    /** Performs a run, with what must happen before and after it. A null provider means the system's own. */
+    interface Launcher {
+        ChaosRun run(Chaos chaos, @Nullable Provider provider) throws InterruptedException;
+    }
+
+    /**
+     * Starts an application in this JVM.
+     *
+     * @param <S> the client interface that the workload calls
+     */
+    @FunctionalInterface
+    public interface Application<S> {
+        /** Connects to the nodes, which are ready. {@code Node.endpoint} returns their addresses. */
+        S start(Cluster cluster) throws Exception;
+    }
+
+    Chaos(SystemUnderTest system, Workload<?> workload, Launcher launcher) {
+        this.launcher = launcher;
         this.system = system;
         this.test = new TestBuilder(system, workload);
     }
 
     /** Starts a test of this workload on this system, with every setting at its default. */
     public static Chaos test(SystemUnderTest system, Workload<?> workload) {
-        return new Chaos(system, workload);
+        return new Chaos(system, workload, Chaos::execute);
+    }
+
+    /**
+     * Starts a test in which all of the workload's threads call one application, with its own pool and retries. It is
+     * started once, never replaced after an error, and closed after the run. {@link #run()} then fails the test unless
+     * the verdict is VALID, or the one given to {@link #expect}.
+     */
+    public static <S extends Service> Chaos test(
+            SystemUnderTest system, Workload<S> workload, Application<S> application) {
+        SharedClient client = new SharedClient(system, workload, application::start);
+        return new Chaos(client.system(), workload, (chaos, provider) -> {
+            try (client) {
+                return asExpected(chaos.execute(provider));
+            }
+        });
+    }
+
+    /** Like {@link ChaosContainers#test(Write)}, for a system that Faultline starts. */
+    public static Chaos load(SystemUnderTest system, Application<Write> application) {
+        return test(system, new LambdaLoad(), cluster -> application.start(cluster)::write);
     }
 
     /** The number of nodes, from 1 to 20. */
@@ -238,7 +282,7 @@ public final class Chaos {
         return set(Setting.CHECKS, checks);
     }
 
-    /** The expected verdict. It is stored with the run; the caller must assert it. */
+    /** The expected verdict. It is stored with the run. Unless the client is an application, the caller must assert it. */
     public Chaos expect(String verdict) {
         return set(Setting.EXPECT, verdict);
     }
@@ -271,12 +315,7 @@ public final class Chaos {
      * @throws InterruptedException when interrupted
      */
     public ChaosRun run() throws InterruptedException {
-        ProviderSource source = system.ownProvider()
-                .orElseGet(() -> Runs.source(system.providers().get(0)));
-        test.provider(source).lacking(source::lacking);
-        dev.faultline.harness.run.Test resolved = resolve();
-        Runs.tellLeftOut(source, resolved);
-        return execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()));
+        return launcher.run(this, null);
     }
 
     /**
@@ -286,12 +325,41 @@ public final class Chaos {
      * @throws InterruptedException when interrupted
      */
     public ChaosRun run(Provider provider) throws InterruptedException {
-        test.provider(provider);
-        return execute(resolve(), provider);
+        return launcher.run(this, provider);
+    }
+
+    ChaosRun execute(@Nullable Provider provider) throws InterruptedException {
+        if (provider != null) {
+            test.provider(provider);
+            return execute(resolve(), provider);
+        }
+        ProviderSource source = system.ownProvider()
+                .orElseGet(() -> Runs.source(system.providers().get(0)));
+        test.provider(source).lacking(source::lacking);
+        dev.faultline.harness.run.Test resolved = resolve();
+        Runs.tellLeftOut(source, resolved);
+        return execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()));
     }
 
     private ChaosRun execute(dev.faultline.harness.run.Test resolved, Provider provider) throws InterruptedException {
         return RecordedResults.addByVerdict(results, resolved, Runs.execute(resolved, provider, results));
+    }
+
+    static ChaosRun asExpected(ChaosRun run) {
+        String expected = Objects.requireNonNullElse(run.test().expect(), "valid");
+        if (!expected.equals(run.verdict().verdict())) {
+            throw new AssertionError(
+                    "expected " + expected.toUpperCase(Locale.ROOT) + ", but the run is\n" + run.explained());
+        }
+        return run;
+    }
+
+    TestSettings settings() {
+        return settings;
+    }
+
+    void lacking(Function<List<String>, Map<String, String>> faults) {
+        test.lacking(faults);
     }
 
     private <T> Chaos set(Setting<T> setting, T value) {

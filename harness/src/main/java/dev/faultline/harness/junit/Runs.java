@@ -52,7 +52,7 @@ final class Runs {
     /**
      * @param where distinguishes sources with the same name
      */
-    private static synchronized Provider provider(ProviderSource source, Optional<String> image, List<Object> where) {
+    static synchronized Provider provider(ProviderSource source, Optional<String> image, List<Object> where) {
         List<Object> wanted = List.of(source.name(), image, where);
         Provider ready = READY.get(wanted);
         if (ready != null) {

@@ -87,6 +87,10 @@ public final class DockerProvider implements Provider {
         return ClientEndpoint.of("docker").flatMap(endpoint -> Engine.refusal(endpoint, forced));
     }
 
+    public Images images() {
+        return images;
+    }
+
     private static Optional<Access> forced() {
         return Access.forced(System.getProperties(), System.getenv());
     }

@@ -34,8 +34,11 @@ final class SystemImage {
     /** The layer with the metrics server of the local Kubernetes cluster. */
     static final String KUBERNETES_METRICS = "kubernetes-metrics";
 
+    /** The layer for the containers of a Testcontainers test. It is requested like the image of a system. */
+    private static final String KEEPER = "keeper";
+
     private static final Set<String> LAYERS =
-            Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS, KUBERNETES_METRICS);
+            Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS, KUBERNETES_METRICS, KEEPER);
     private static final Pattern RELEASE = Pattern.compile("(.+)@(\\d+(?:\\.\\d+)+)");
 
     private final Machine machine;
@@ -105,7 +108,7 @@ final class SystemImage {
     static void requireKnown(String system) {
         Matcher release = RELEASE.matcher(system);
         boolean isRelease = release.matches() && Resources.foldersIn("releases").contains(release.group(1));
-        if (!isRelease && !names().contains(system)) {
+        if (!isRelease && !system.equals(KEEPER) && !names().contains(system)) {
             throw new IllegalArgumentException(
                     "no image for the system \"" + system + "\" (" + String.join(", ", names()) + ")");
         }

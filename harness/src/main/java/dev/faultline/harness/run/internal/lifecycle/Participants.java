@@ -15,6 +15,7 @@ import dev.faultline.harness.run.internal.checks.CheckRunner;
 import dev.faultline.harness.run.internal.monitoring.Monitor;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.system.Monitoring;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,9 @@ public final class Participants {
         all.add(new TierProxies(test));
         if (run.provider.offers(Capability.LOCAL_CONTAINERS)) {
             all.add(new RequestCounter(run.folder, run.clock, run.progress::note));
+        }
+        if (test.system() instanceof ServesOneApplication) {
+            all.add(new PacketCounter(run.folder));
         }
         all.add(new TierHealthChecks(test));
         if (!test.monitoring().equals(Monitoring.NONE)) {

@@ -8,6 +8,7 @@ import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.connection.ClientLevels;
 import dev.faultline.harness.run.connection.Connections;
+import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.time.Clock;
@@ -67,7 +68,7 @@ public final class RunContext {
     /** The nodes that clients connect to. */
     public List<Node> entry(Cluster cluster) {
         List<String> names = cluster.names();
-        return test.system().topology(names).entryAmong(names).stream()
+        return NodeNames.ofClients(test.system(), names).stream()
                 .map(cluster::node)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.settings;
 
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -15,6 +16,12 @@ public final class NodeNames {
 
     /** The number of a system's nodes that clients connect to. */
     public static int entryCount(SystemUnderTest system, int nodes) {
-        return system.topology(of(nodes)).entryAmong(of(nodes)).size();
+        return ofClients(system, of(nodes)).size();
+    }
+
+    /** The nodes among which the clients are divided. An application's calls all count as requests to its first node. */
+    public static List<String> ofClients(SystemUnderTest system, List<String> nodes) {
+        List<String> entry = system.topology(nodes).entryAmong(nodes);
+        return system instanceof ServesOneApplication ? entry.subList(0, 1) : entry;
     }
 }

@@ -51,7 +51,8 @@ enum Cause {
             "Add a check with when: sometimes that is false at first, and true once a request of your load has"
                     + " succeeded. If you have one, read the load's output in own-load-N.log."),
     LOAD_MISSED_FAULT("Make the load send requests without long pauses, or use a longer --fault-hold. For faults on"
-            + " clients, it must use every address in FAULTLINE_ADDRESSES."),
+            + " clients, it must use every address in FAULTLINE_ADDRESSES."
+            + " With ChaosContainers, aim faults only at containers that the load uses."),
     FAULT_MISSING("Use a longer --time-limit or a shorter --fault-interval, so that every fault fits."),
     DISK_UNUSED(
             "Declare the directory in which the system keeps its data, and check that persistence is" + " turned on."),

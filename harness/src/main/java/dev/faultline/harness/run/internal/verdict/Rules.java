@@ -18,6 +18,8 @@ public final class Rules {
             // The run was a meaningful test.
             FaultRules::metLoad,
             OwnLoadRules::check,
+            ApplicationRules::didWork,
+            ApplicationRules::usedTheContainers,
             ServiceRules::somethingSucceeded,
             ServiceRules::beganHealthy,
             MissingFaults::check,

@@ -1,0 +1,218 @@
+package dev.faultline.harness.junit.internal;
+
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.Frame;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.proxy.KernelClock;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.internal.LineSplitter;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.HasClock;
+import dev.faultline.harness.system.KeepsLog;
+import dev.faultline.harness.system.Killable;
+import dev.faultline.harness.system.NodeRange;
+import dev.faultline.harness.system.Pausable;
+import dev.faultline.harness.system.Stoppable;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ServesOneApplication;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The programs in a test's containers. Each container is a group, and the application may connect to all of them. */
+public final class AttachedSystem
+        implements SystemUnderTest, Killable, Pausable, Stoppable, HasClock, KeepsLog, ServesOneApplication {
+    final List<Attachment> containers;
+    final ProxiedNetwork network;
+    final KernelClock clock;
+    private final Map<String, Baseline> baselines = new ConcurrentHashMap<>();
+
+    /**
+     * A container at the start of the run.
+     *
+     * @param ports the ports that were open, since a module may publish some that it never uses
+     * @param epochSecond the time on the container's clock, before which its log belongs to other tests
+     */
+    private record Baseline(Set<String> ports, int epochSecond) {}
+
+    AttachedSystem(List<Attachment> containers, ProxiedNetwork network, KernelClock clock) {
+        this.containers = containers;
+        this.network = network;
+        this.clock = clock;
+    }
+
+    Attachment on(Node node) {
+        return containers.stream()
+                .filter(each -> each.node().name().equals(node.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Baseline baseline(Node node) {
+        return baselines.getOrDefault(node.name(), new Baseline(Set.of(), 0));
+    }
+
+    @Override
+    public String name() {
+        return "containers";
+    }
+
+    @Override
+    public String version(Node node) {
+        return containers.stream()
+                .map(each -> each.container().getDockerImageName())
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    @Override
+    public List<String> providers() {
+        return List.of(AttachedCluster.NAME);
+    }
+
+    @Override
+    public Ports ports() {
+        List<Integer> all = containers.stream()
+                .flatMap(each -> each.member().ports().client().stream())
+                .distinct()
+                .toList();
+        return new Ports(all, all);
+    }
+
+    @Override
+    public NodeRange nodes() {
+        return new NodeRange(containers.size(), containers.size(), containers.size());
+    }
+
+    /** The nodes that the application can connect to. */
+    private List<String> entry() {
+        return containers.stream()
+                .map(Attachment::node)
+                .filter(node -> node.clientPort().isPresent())
+                .map(Node::name)
+                .toList();
+    }
+
+    @Override
+    public Topology topology(List<String> nodes) {
+        List<Topology.Member> members =
+                containers.stream().map(Attachment::member).toList();
+        List<Topology.Group> groups = members.stream()
+                .map(member -> new Topology.Group(member.name(), List.of(member.node()), 1, List.of(), false))
+                .toList();
+        return new Topology(members, groups, entry());
+    }
+
+    @Override
+    public void start(Node node, Cluster cluster, Options options, boolean fresh) {
+        if (fresh) {
+            on(node).keeper().hold();
+            int now =
+                    Integer.parseInt(node.shell().exec("date", "+%s").orThrow().strip());
+            baselines.put(node.name(), new Baseline(on(node).openPorts(), now));
+        }
+        on(node).keeper().start();
+    }
+
+    /** The default start-up timeout of Testcontainers, since a restart runs the whole entry point again. */
+    @Override
+    public Duration restartsWithin() {
+        return Duration.ofSeconds(60);
+    }
+
+    @Override
+    public boolean ready(Node node) {
+        return failedProbe(node).isEmpty();
+    }
+
+    @Override
+    public Optional<String> failedProbe(Node node) {
+        if (process(node).isEmpty()) {
+            return Optional.of("its process is not running");
+        }
+        Set<String> open = on(node).openPorts();
+        return baseline(node).ports().stream()
+                .filter(port -> !open.contains(port))
+                .findFirst()
+                .map(port -> "nothing listens on port " + port);
+    }
+
+    @Override
+    public String recoveryCriterion() {
+        return "every container listens on its ports";
+    }
+
+    @Override
+    public Optional<Process> process(Node node) {
+        return on(node).keeper().program();
+    }
+
+    @Override
+    public List<Process> others(Node node, Process first) {
+        return on(node).keeper().processes().stream()
+                .filter(process -> !process.equals(first))
+                .toList();
+    }
+
+    @Override
+    public String stopSignal(Node node) {
+        return on(node).stopSignal();
+    }
+
+    @Override
+    public List<String> logs() {
+        return List.of("container.log");
+    }
+
+    @Override
+    public boolean ended(Cluster cluster, Node node) {
+        return process(node).isEmpty();
+    }
+
+    @Override
+    public void copyLog(Cluster cluster, Node node, int lines, OutputStream to) throws IOException {
+        // A server may log nothing during a run, and an empty file would mean that the log could not be collected.
+        to.write("Faultline left out the lines from before this run.\n".getBytes(StandardCharsets.UTF_8));
+        try (Copy copy = on(node).log()
+                .withSince(baseline(node).epochSecond())
+                .withTail(lines)
+                .exec(new Copy(to))) {
+            copy.awaitCompletion();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while a log was copied", e);
+        }
+    }
+
+    @Override
+    public Runnable followLog(Cluster cluster, Node node, Consumer<String> lines) {
+        return on(node).log().withTail(0).withFollowStream(true).exec(new Copy(new LineSplitter(lines)))::onComplete;
+    }
+
+    private static final class Copy extends ResultCallback.Adapter<Frame> {
+        private final OutputStream to;
+
+        Copy(OutputStream to) {
+            this.to = to;
+        }
+
+        @Override
+        public void onNext(Frame frame) {
+            try {
+                to.write(frame.getPayload());
+            } catch (IOException e) {
+                onError(e);
+            }
+        }
+    }
+}

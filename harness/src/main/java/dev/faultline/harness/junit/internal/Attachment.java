@@ -1,0 +1,183 @@
+package dev.faultline.harness.junit.internal;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.command.LogContainerCmd;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.InternetProtocol;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.docker.Images;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.cluster.ssh.SshKey;
+import dev.faultline.harness.cluster.ssh.SshShell;
+import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * A running container as a node. The node image and Toxiproxy run in its network and PID namespaces, so the kernel ends
+ * them with the container, and Docker then removes them.
+ */
+record Attachment(GenericContainer<?> container, InspectContainerResponse info, Node node, SshShell shell) {
+    static final String LOOPBACK = "127.0.0.1";
+    private static final int SSH_PORT = 22;
+    private static final Duration TO_BOOT = Timeouts.seconds(30);
+
+    static Attachment to(GenericContainer<?> container, String node, String name, Images images) {
+        InspectContainerResponse info = container.getCurrentContainerInfo();
+        if (!Boolean.TRUE.equals(info.getState().getRunning())) {
+            throw new IllegalStateException(name + " cannot get faults: it has exited");
+        }
+        Map<String, ContainerNetwork> networks = info.getNetworkSettings().getNetworks();
+        ContainerNetwork network = networks.getOrDefault(
+                info.getHostConfig().getNetworkMode(),
+                networks.values().iterator().next());
+        SshKey login = SshKey.fresh("faultline-client");
+        SshKey host = SshKey.fresh("faultline-" + node);
+        startTools(container.getDockerClient(), info.getId(), images, login, host);
+
+        String address = Objects.requireNonNull(network.getIpAddress());
+        Map<Integer, Integer> published = published(info);
+        // A test that runs in a container itself cannot reach the loopback ports of Docker's host.
+        Node.Way way = isThisMachine(container.getHost())
+                ? port -> InetSocketAddress.createUnresolved(LOOPBACK, Objects.requireNonNull(published.get(port)))
+                : port -> InetSocketAddress.createUnresolved(address, port);
+        InetSocketAddress sshd = way.to(SSH_PORT);
+        SshShell shell = new SshShell(
+                name, sshd.getHostString(), sshd.getPort(), "root", login, host.publicKey(), Clock.system());
+        shell.awaitReachable(TO_BOOT);
+        shell.script("naming the container", "echo " + info.getId() + " > /run/faultline/guest")
+                .orThrow();
+        List<Integer> ports = published.keySet().stream()
+                .filter(port -> !ProxiedNetwork.TAKEN.contains(port))
+                .toList();
+        Topology.Member member = new Topology.Member(node, name, name, null, new Ports(ports, ports));
+        return new Attachment(container, info, new Node(node, address, shell, way, member), shell);
+    }
+
+    private static void startTools(DockerClient docker, String id, Images images, SshKey login, SshKey host) {
+        Supplier<HostConfig> beside = () -> HostConfig.newHostConfig()
+                .withNetworkMode("container:" + id)
+                .withPidMode("container:" + id)
+                .withAutoRemove(true);
+        CreateContainerCmd tools = docker.createContainerCmd(images.node())
+                .withEnv("FAULTLINE_AUTHORIZED_KEY=" + login.publicKey(), "FAULTLINE_HOST_KEY=" + host.privateKey())
+                .withHostConfig(beside.get()
+                        .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE)
+                        .withSecurityOpts(List.of("apparmor=unconfined")));
+        CreateContainerCmd proxy = docker.createContainerCmd(images.toxiproxy())
+                .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
+                .withCmd("-host=0.0.0.0")
+                .withHostConfig(beside.get());
+        for (CreateContainerCmd command : List.of(tools, proxy)) {
+            docker.startContainerCmd(command.withLabels(Map.of("dev.faultline.beside", id))
+                            .exec()
+                            .getId())
+                    .exec();
+        }
+    }
+
+    /** The host's port for each published TCP port of the container. */
+    private static Map<Integer, Integer> published(InspectContainerResponse info) {
+        Map<Integer, Integer> ports = new TreeMap<>();
+        info.getNetworkSettings().getPorts().getBindings().forEach((port, bindings) -> {
+            if (port.getProtocol() == InternetProtocol.TCP && bindings != null && bindings.length > 0) {
+                ports.put(port.getPort(), Integer.valueOf(bindings[0].getHostPortSpec()));
+            }
+        });
+        return ports;
+    }
+
+    private static boolean isThisMachine(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Topology.Member member() {
+        return Objects.requireNonNull(node.member());
+    }
+
+    Keeper keeper() {
+        return new Keeper(shell);
+    }
+
+    boolean isRunning() {
+        return info.getId().equals(container.getContainerId()) && container.isRunning();
+    }
+
+    String stopSignal() {
+        Object signal = info.getRawValues().get("Config") instanceof Map<?, ?> config ? config.get("StopSignal") : null;
+        return signal instanceof String text && !text.isEmpty() ? text.replaceFirst("^SIG", "") : "TERM";
+    }
+
+    LogContainerCmd log() {
+        return container
+                .getDockerClient()
+                .logContainerCmd(info.getId())
+                .withStdOut(true)
+                .withStdErr(true);
+    }
+
+    /** A filter of {@code ss} for the published ports. No socket has port 0. */
+    String portFilter() {
+        return member().ports().client().stream()
+                .map(port -> " or sport = :" + port)
+                .collect(Collectors.joining("", "( sport = :0", " )"));
+    }
+
+    /** The published ports on which the program listens. From outside, they all seem open while it is dead. */
+    Set<String> openPorts() {
+        return shell.exec("ss", "-Hltn", portFilter())
+                .orThrow()
+                .lines()
+                .map(line -> line.split("\\s+", -1)[3].replaceFirst(".*:", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Keeps the connections from these addresses out of the client proxies, since they pass a proxy at their source. */
+    void exempt(List<String> peers) {
+        String rules = peers.stream()
+                .map(peer -> " && nat -A FAULTLINE_KNOWN -s " + peer + " -j ACCEPT")
+                .collect(Collectors.joining());
+        shell.script("changing firewall rules", """
+                nat() { iptables -w 5 -t nat "$@"; }
+                nat -N FAULTLINE_KNOWN 2>/dev/null && nat -I PREROUTING -j FAULTLINE_KNOWN
+                nat -F FAULTLINE_KNOWN""" + rules).orThrow();
+    }
+
+    /** The addresses of the clients whose connections pass no proxy. */
+    List<String> bypasses(List<String> peers) {
+        String others = peers.stream().map(peer -> " or dst " + peer).collect(Collectors.joining());
+        String filter = portFilter() + " and not ( dst 127.0.0.0/8 or dst [::1]" + others + " )";
+        // A module may have connected while it set the container up, and its pool would keep that connection.
+        shell.exec("ss", "-K", "-Htn", "state", "established", filter + " and dst 0.0.0.0/0");
+        return shell.exec("ss", "-Htn", "state", "established", filter)
+                .orThrow()
+                .lines()
+                .map(line -> line.strip().replaceFirst(".*\\s", ""))
+                .toList();
+    }
+}

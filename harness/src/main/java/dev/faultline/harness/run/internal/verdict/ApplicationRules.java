@@ -1,0 +1,67 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.harness.client.internal.ChecksNoData;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.ContainerTraffic;
+import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The rules that an application in the test's JVM did work, and used the containers that the faults hit. */
+final class ApplicationRules {
+    /** A blocked application sends nothing, so its traffic just before a fault counts. */
+    private static final long LEAD_NANOS = 1_000_000_000;
+
+    /** Named checks use the application's connections. This many packets cover a validation, a query and its transaction. */
+    private static final int PACKETS_PER_CHECK = 4;
+
+    private ApplicationRules() {}
+
+    static List<Result> didWork(StoredRun run) {
+        return run.workload() instanceof ChecksNoData
+                        && run.checks().stream()
+                                .allMatch(check -> check.turnedTrue().isEmpty())
+                ? List.of(
+                        new Result.Doubt(
+                                Cause.LOAD_WITHOUT_EFFECT,
+                                "nothing shows that your load did any work: add a sometimes check that it turns from false to true"))
+                : List.of();
+    }
+
+    static List<Result> usedTheContainers(StoredRun run) {
+        Optional<ContainerTraffic> traffic = ContainerTraffic.read(run.folder());
+        if (traffic.isEmpty()) {
+            return List.of();
+        }
+        List<CheckRecord> checks = CheckRecord.read(run.folder());
+        List<Result> results = new ArrayList<>();
+        for (Window fault : run.faults().faults()) {
+            List<String> targets = run.test().topology().entryAmong(fault.targets());
+            long from = fault.injectStart() - LEAD_NANOS;
+            long to = Objects.requireNonNullElse(fault.healEnd(), Long.MAX_VALUE);
+            List<Sample> samples = traffic.get().samples().stream()
+                    .filter(sample -> targets.contains(sample.node()) && sample.to() > from && sample.from() < to)
+                    .toList();
+            long executions = checks.stream()
+                    .filter(check -> samples.stream().anyMatch(sample -> overlap(check, sample)))
+                    .count();
+            if (!targets.isEmpty()
+                    && samples.stream().mapToLong(Sample::sent).sum() <= PACKETS_PER_CHECK * executions) {
+                results.add(new Result.Doubt(
+                        Cause.LOAD_MISSED_FAULT,
+                        "your load sent nothing to " + String.join(" ", targets) + " during " + fault.name() + " ("
+                                + fault.summary() + ")"));
+            }
+        }
+        return results;
+    }
+
+    private static boolean overlap(CheckRecord check, Sample sample) {
+        Long from = check.from();
+        Long to = check.to();
+        return from != null && to != null && from <= sample.to() && to >= sample.from();
+    }
+}

@@ -1,0 +1,2 @@
+create table orders (id bigint not null);
+create table outbox (id bigint primary key);

@@ -1,0 +1,243 @@
+package dev.faultline.suites;
+
+import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.client.Sets;
+import dev.faultline.harness.image.Systems;
+import dev.faultline.harness.junit.Chaos;
+import dev.faultline.harness.junit.ChaosContainers;
+import dev.faultline.harness.junit.ChaosRun;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.workloads.set.GrowOnlySet;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
+
+/** Faults on containers that Testcontainers runs, with a client in this JVM. */
+@Tag("slow")
+@ExtendWith(Containers.class)
+class ChaosContainersIT {
+    private static final String SERVER =
+            "redis-server --protected-mode no --dir /tmp --appendonly yes --appendfsync always";
+    private static final int PORT = 6379;
+    private static final ChaosContainers CHAOS = new ChaosContainers();
+
+    private static String image;
+    private static Network network;
+    private static GenericContainer<?> db;
+    private static GenericContainer<?> idle;
+
+    @TempDir
+    Path results;
+
+    /** Its shell does not pass signals on, its root is read-only, and its entry point is set after it was added. */
+    private static GenericContainer<?> redis(ChaosContainers chaos, String name) {
+        return chaos.add(name, new GenericContainer<>(image))
+                .withExposedPorts(PORT)
+                .withTmpFs(Map.of("/tmp", "rw"))
+                .withCreateContainerCmdModifier(command -> command.withEntrypoint("sh", "-c", SERVER + "; true")
+                        .withUser("nobody")
+                        .getHostConfig()
+                        .withReadonlyRootfs(true));
+    }
+
+    @BeforeAll
+    static void start() {
+        image = DockerSource.images(List.of("redis"), new Console(System.out, false))
+                .node(Optional.of("redis"));
+        network = Network.newNetwork();
+        db = redis(CHAOS, "db").withNetwork(network).withNetworkAliases("db");
+        idle = redis(CHAOS, "idle").withNetwork(network);
+        idle.start();
+        db.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        db.stop();
+        idle.stop();
+        network.close();
+    }
+
+    @BeforeEach
+    void clear() throws IOException {
+        send("FLUSHALL");
+    }
+
+    private static String send(String command) throws IOException {
+        return send(new InetSocketAddress(db.getHost(), db.getFirstMappedPort()), command);
+    }
+
+    private static String send(InetSocketAddress server, String command) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(server, 1500);
+            socket.setSoTimeout(1500);
+            socket.getOutputStream().write((command + "\r\n").getBytes(UTF_8));
+            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            String reply = in.readLine();
+            if (reply == null || reply.startsWith("-")) {
+                throw new IOException("the reply was " + reply);
+            }
+            return reply.equals("$-1") ? "" : reply.startsWith("$") ? in.readLine() : reply.substring(1);
+        }
+    }
+
+    private static Sets set(InetSocketAddress server) {
+        return Sets.of(
+                id -> send(server, "APPEND set ," + id),
+                () -> Stream.of(send(server, "GET set").split(","))
+                        .skip(1)
+                        .map(Long::valueOf)
+                        .toList());
+    }
+
+    private Chaos setTest(int seconds, String... faults) {
+        return brief(
+                CHAOS.test(new GrowOnlySet(), set(new InetSocketAddress(db.getHost(), db.getFirstMappedPort()))),
+                seconds,
+                faults);
+    }
+
+    private Chaos brief(Chaos test, int seconds, String... faults) {
+        return test.faults(faults)
+                .timeLimit(ofSeconds(seconds))
+                .faultHold(ofSeconds(2))
+                .faultInterval(ofSeconds(2))
+                .rate(30)
+                .seed(1)
+                .results(results);
+    }
+
+    @Test
+    void a_container_keeps_its_port_its_alias_and_its_data_under_every_kind_of_fault() throws Exception {
+        db.stop();
+        db.start();
+
+        ChaosRun run = setTest(
+                        45,
+                        "kill@db",
+                        "restart@db",
+                        "pause@db",
+                        "clock@db",
+                        "partition@db",
+                        "connection@db",
+                        "slow@idle/db",
+                        "partition@idle/db")
+                .run();
+
+        assertThat(run).isValid().everyFaultProved();
+        assertThat(db.getLogs()).contains("Received SIGTERM");
+        assertThat(idle.execInContainer("redis-cli", "-h", "db", "ping").getStdout())
+                .contains("PONG");
+    }
+
+    @Test
+    void an_interrupted_run_heals_the_container() throws Exception {
+        for (String fault : List.of("kill@db", "pause@db", "partition@db")) {
+            send("FLUSHALL");
+            FutureTask<ChaosRun> run = new FutureTask<>(setTest(100, fault).faultHold(ofSeconds(90))::run);
+            Thread thread = new Thread(run);
+            thread.start();
+            assertThat(Await.until(Clock.system(), ofSeconds(60), Duration.ofMillis(100), () -> !answers()))
+                    .isTrue();
+
+            thread.interrupt();
+
+            assertThatThrownBy(run::get).hasCauseInstanceOf(InterruptedException.class);
+            assertThat(answers()).as(fault).isTrue();
+        }
+    }
+
+    private static boolean answers() {
+        try {
+            return send("PING").equals("PONG");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void a_lambda_earns_its_verdict_only_with_a_visible_effect_on_the_container_that_is_hit() throws Exception {
+        Function<String, Chaos> counting = fault -> brief(CHAOS.test(id -> send("INCR count")), 5, fault);
+
+        assertThat(counting.apply("kill@db")
+                        .sometimes("it counts", () -> !send("GET count").isEmpty())
+                        .run())
+                .isValid();
+        assertThatThrownBy(counting.apply("pause@idle")::run)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("UNKNOWN", "add a sometimes check", "sent nothing to idle");
+        assertThatThrownBy(counting.apply("pause@db")
+                        .eventually("nothing counts", () -> send("GET count").isEmpty())
+                        .recoveryTime(ofSeconds(3))::run)
+                .hasMessageContainingAll("INVALID", "nothing counts");
+    }
+
+    @Test
+    void an_application_is_started_once_and_may_be_cut_off_from_a_single_node() throws Exception {
+        SystemUnderTest single = Systems.of(() -> new GenericContainer<>(image)
+                        .withExposedPorts(PORT)
+                        .withCreateContainerCmdModifier(command -> command.withEntrypoint(SERVER.split(" "))))
+                .build();
+        AtomicInteger starts = new AtomicInteger();
+        Chaos test = Chaos.test(single, new GrowOnlySet(), cluster -> {
+            starts.incrementAndGet();
+            return set(cluster.node("n1").fromHere(PORT));
+        });
+
+        assertThat(brief(test.nodes(1), 10, "partition:client", "connection:reset-client")
+                        .run())
+                .everyFaultProved()
+                .because("allowed 2 outages");
+        assertThat(starts).hasValue(1);
+    }
+
+    @Test
+    void what_cannot_work_is_refused_with_the_reason() throws Exception {
+        Map<String, Consumer<GenericContainer<?>>> obstacles = Map.of(
+                "withReuse", container -> container.withReuse(true),
+                "network mode is none", container -> container.withNetworkMode("none"),
+                "needs its port 8474", container -> container.addExposedPort(8474),
+                "must be process 1",
+                        container ->
+                                container.withCreateContainerCmdModifier(command -> command.withEntrypoint("/init")));
+        obstacles.forEach((reason, obstacle) -> {
+            GenericContainer<?> container = redis(new ChaosContainers(), "other");
+            obstacle.accept(container);
+            assertThatThrownBy(container::start).rootCause().hasMessageContainingAll("other cannot get faults", reason);
+        });
+        assertThatThrownBy(() -> new ChaosContainers().add("db", db)).hasMessageContaining("before start()");
+        assertThatThrownBy(setTest(5, "disk")::run).hasMessageContaining("must be mounted before");
+        send("APPEND set ,1");
+        assertThatThrownBy(setTest(5, "kill")::run).hasMessageContaining("must be empty");
+    }
+}
