@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -27,38 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The examples on the pages about testing your own system compile and load. */
 class DocumentedExamplesTest {
     private static final String PAGES = "docs/your-system";
-
-    /** What an editor adds by itself. */
-    private static final String IMPORTS = """
-            import static dev.faultline.harness.generator.Generators.*;
-            import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
-            import dev.faultline.checkers.history.History;
-            import dev.faultline.checkers.model.CasRegister;
-            import dev.faultline.checkers.verdict.*;
-            import dev.faultline.clients.*;
-            import dev.faultline.harness.client.*;
-            import dev.faultline.harness.cluster.*;
-            import dev.faultline.harness.generator.Generator;
-            import dev.faultline.harness.image.Systems;
-            import dev.faultline.harness.junit.*;
-            import dev.faultline.harness.operation.Operation;
-            import dev.faultline.harness.option.Options;
-            import dev.faultline.harness.system.SystemUnderTest;
-            import dev.faultline.kubernetes.KubernetesSystem;
-            import dev.faultline.systems.etcd.Etcd;
-            import dev.faultline.workloads.register.Register;
-            import java.io.IOException;
-            import java.net.URI;
-            import java.net.http.*;
-            import java.net.http.HttpRequest.BodyPublishers;
-            import java.net.http.HttpResponse.BodyHandlers;
-            import java.nio.file.Path;
-            import java.time.Duration;
-            import java.util.*;
-            import org.junit.jupiter.api.Test;
-            import org.testcontainers.containers.GenericContainer;
-            import org.testcontainers.containers.wait.strategy.Wait;
-            """;
 
     @TempDir
     Path folder;
@@ -83,8 +52,9 @@ class DocumentedExamplesTest {
     @MethodSource("classes")
     void every_class_compiles(String example) {
         // As a part of another one it need not be in a file of its own name.
-        String text = IMPORTS + "class Example {\n" + example.replaceFirst("(?m)^(public )?(final )?class", "static $0")
-                + "}\n";
+        int body = example.indexOf('\n', example.lastIndexOf("import "));
+        String text = example.substring(0, body) + "class Example {\n"
+                + example.substring(body).replaceFirst("(?m)^(public )?(final )?class", "static $0") + "}\n";
         JavaFileObject source =
                 new SimpleJavaFileObject(URI.create("string:///Example.java"), JavaFileObject.Kind.SOURCE) {
                     @Override
@@ -128,6 +98,23 @@ class DocumentedExamplesTest {
                 .contains("must implement two methods, `operations` and `checker`.");
         assertThat(needed(SystemUnderTest.class)).containsExactlyInAnyOrder("ports", "start", "ready", "process");
         assertThat(needed(Workload.class)).containsExactlyInAnyOrder("operations", "checker");
+    }
+
+    @Test
+    void the_spring_tutorial_shows_the_test_of_the_example_project() throws IOException {
+        assertThat(Files.readString(Path.of("src/it/spring-orders/src/test/java/com/example/orders/OrdersIT.java")))
+                .contains(Manual.blocks(Path.of("docs/start/spring-boot.md"), "java")
+                        .get(0));
+    }
+
+    @Test
+    void the_manual_names_the_class_of_each_workload() {
+        String page = Manual.text(Path.of("docs/reference/workloads.md"));
+        assertThat(ServiceLoader.load(Workload.class))
+                .isNotEmpty()
+                .allSatisfy(workload -> assertThat(page)
+                        .contains("| `" + workload.name() + "` | `"
+                                + workload.getClass().getName().replace("dev.faultline.workloads.", "") + "` |"));
     }
 
     private static List<String> needed(Class<?> type) {
