@@ -3,11 +3,15 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +39,17 @@ class KubernetesIT {
                 KUBERNETES.run(results, 0, "run " + ETCD + " --faults partition --rate 30 --time-limit 13 --seed 1");
 
         assertThat(run.faults().faults()).extracting(fault -> fault.kind()).contains("partition");
+        try (Stream<Path> logs = Files.list(run.folder().logs("n1"))) {
+            Path log = logs.findFirst().orElseThrow();
+            List<String> lines = Files.readAllLines(log);
+            assertThat(lines)
+                    .isNotEmpty()
+                    .noneMatch(line -> StampedLine.of(line).time() != null);
+            assertThat(Files.readAllLines(TimedLog.timesOf(log).orElseThrow()))
+                    .hasSameSizeAs(lines)
+                    .allMatch(time -> time.matches("\\d{16}"));
+        }
+        assertThat(run.folder().report()).content().contains("data-n=\"n1\"");
     }
 
     @Test

@@ -28,8 +28,25 @@ public final class LineSplitter extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int count) {
+        int from = offset;
         for (int i = offset; i < offset + count; i++) {
-            write(bytes[i]);
+            if (bytes[i] == '\n' || bytes[i] == '\r') {
+                keep(bytes, from, i);
+                write(bytes[i]);
+                from = i + 1;
+            }
+        }
+        keep(bytes, from, offset + count);
+    }
+
+    private void keep(byte[] bytes, int from, int to) {
+        line.write(bytes, from, Math.min(to - from, LINE_BYTES_MAX - line.size()));
+    }
+
+    /** Passes on a last line that has no line break. */
+    public void finish() {
+        if (line.size() > 0) {
+            write('\n');
         }
     }
 }

@@ -51,7 +51,7 @@ final class MaskingStream extends OutputStream {
 
     private void passOn(int length) throws IOException {
         if (length > 0) {
-            out.write(Secrets.mask(pending.substring(0, length)).getBytes(ISO_8859_1));
+            out.write(Secrets.maskEachLine(pending.substring(0, length)).getBytes(ISO_8859_1));
             pending.delete(0, length);
         }
     }

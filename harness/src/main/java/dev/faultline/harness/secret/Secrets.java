@@ -53,6 +53,19 @@ public final class Secrets {
     public static String mask(String text, List<Secret.Found> found) {
         BitSet secret = marks(text);
         found.forEach(one -> secret.set(one.start(), one.end()));
+        return replace(text, secret);
+    }
+
+    /** Keeps the line breaks within a secret, because the times of a log's lines are stored by line number. */
+    static String maskEachLine(String text) {
+        BitSet secret = marks(text);
+        for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {
+            secret.clear(at);
+        }
+        return replace(text, secret);
+    }
+
+    private static String replace(String text, BitSet secret) {
         if (secret.isEmpty()) {
             return text;
         }

@@ -5,9 +5,9 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.TemporaryFolder;
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -89,7 +89,7 @@ public final class NodeLogs {
     }
 
     private static OutputStream masking(Path file) throws IOException {
-        return new BufferedOutputStream(Secrets.mask(Files.newOutputStream(file)));
+        return new TimedLog(file, Secrets.mask(Files.newOutputStream(file)));
     }
 
     /** The last lines of the system's first log; none where there is no such log. */

@@ -96,7 +96,7 @@ if (stack) {
     for (const l of logs) {
       l.classList.remove('near');
       const far = Math.abs(l.dataset.t - t);
-      if (far < near) { near = far; best = l; }
+      if (far < near && !l.hidden) { near = far; best = l; }
     }
     if (best) best.classList.add('near');
   };
@@ -119,7 +119,7 @@ if (stack) {
       f: edges.find(q => q > t + .005) ?? edges[0]}[e.key];
     if (e.key === 'Escape') { pinned = false; hide(); try { history.replaceState(null, '', location.pathname + location.search); } catch { /* as above */ } } else if (x !== undefined) { e.preventDefault(); pin(x); }
   });
-  for (const l of logs) l.addEventListener('pointerenter', () => { if (!pinned) show(+l.dataset.t); });
+  for (const l of logs) l.addEventListener('pointerenter', () => { if (!pinned && l.dataset.t >= 0) show(+l.dataset.t); });
   const linked = () => {
     const wanted = /^#t=(\d+(?:\.\d+)?)$/.exec(location.hash);
     if (wanted) { pin(+wanted[1]); $('#timeline').scrollIntoView(); }
@@ -191,12 +191,40 @@ if (lanes && data.key) {
   addEventListener('resize', draw); draw();
 }
 
-// ---- log filter, print
-for (const b of $$('[data-node]')) b.onclick = () => {
-  const on = b.getAttribute('aria-pressed') === 'true' ? '' : b.dataset.node;
-  for (const o of $$('[data-node]')) o.setAttribute('aria-pressed', o.dataset.node === on);
-  for (const l of logs) l.hidden = !!on && l.dataset.n !== on && l.dataset.n !== '';
-};
+// ---- log filters and search
+if (logs.length) {
+  const box = $('.log'), choice = $('#logs select'), search = $('#logs input'), nodes = $$('#logs [data-node]');
+  const listed = row => row.dataset.in.split(' ').includes(choice.value);
+  let node = '';
+  const filter = () => {
+    const {from, to} = choice.selectedOptions[0].dataset, wanted = search.value.trim().toLowerCase();
+    for (const row of logs) {
+      const text = row.lastElementChild, t = +row.dataset.t;
+      const chosen = choice.value === 'all' || listed(row) || (t >= +from && t <= +to);
+      row.hidden = !(chosen && (!node || row.dataset.n === node) && text.textContent.toLowerCase().includes(wanted));
+      if (text.matches('details')) text.open = !!wanted && !row.hidden && !text.firstChild.textContent.toLowerCase().includes(wanted);
+    }
+    for (const b of nodes) b.setAttribute('aria-pressed', b.dataset.node === node);
+    const shown = logs.filter(row => !row.hidden);
+    $('#logs output').textContent = shown.filter(row => row.dataset.n).length + ' shown';
+    const first = ['.cited.unsure', '.cited', '.x'].map(s => shown.find(row => row.matches(s) && listed(row))).find(Boolean);
+    box.scrollTop = first ? first.offsetTop - 80 : 0;
+  };
+  choice.onchange = filter;
+  search.oninput = () => { if (choice.value === 'notable') choice.value = 'all'; filter(); };
+  for (const b of nodes) b.onclick = () => { node = node === b.dataset.node ? '' : b.dataset.node; filter(); };
+  for (const b of $$('[data-logs]')) {
+    b.hidden = !$(`[value="${b.dataset.logs}"]`, choice);
+    b.onclick = () => {
+      choice.value = b.dataset.logs; search.value = node = '';
+      filter(); choice.focus({preventScroll: true}); $('#logs').scrollIntoView({behavior: 'instant'});
+    };
+  }
+  if (!logs.some(row => row.dataset.n && listed(row))) choice.value = 'all';
+  filter();
+}
+
+// ---- print
 let closed = [];
 addEventListener('beforeprint', () => { closed = $$('details:not([open])'); for (const d of closed) d.open = true; });
 addEventListener('afterprint', () => { for (const d of closed) d.open = false; });

@@ -7,7 +7,6 @@ import dev.faultline.harness.Scale;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.NodeSamples;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
@@ -108,7 +107,8 @@ class StressedPageTest {
                 new FaultsRecord(windows, recovery, List.of(word(random))),
                 verdict(random, calls),
                 calls,
-                new RunData.Excerpt(List.of(new LogLine(-SECOND, word(random), word(random))), 1),
+                new RunData.Excerpt(
+                        List.of(SyntheticRun.logLine(-SECOND, word(random), word(random))), 1, List.of(), List.of()),
                 List.of(),
                 List.of(word(random)),
                 observed(random, nodes),

@@ -2,6 +2,7 @@ package dev.faultline.harness.report;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.HistoryCalls;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +97,7 @@ public final class SyntheticRun {
                 new FaultsRecord(List.of(), null, List.of("n2: etcd exited with code 1 at the start")),
                 verdict,
                 new Calls(),
-                new RunData.Excerpt(List.of(), 0),
+                RunData.Excerpt.NONE,
                 List.of(),
                 List.of(),
                 new NodeSamples(),
@@ -172,6 +174,10 @@ public final class SyntheticRun {
                 LoadRecord.NONE);
     }
 
+    public static LogLine logLine(long at, String source, String text) {
+        return new LogLine(at, source, text, source + ".log", 1, LogText.Level.INFO, Set.of());
+    }
+
     public static RunData with(RunData run, List<LogLine> lines) {
         return new RunData(
                 run.path(),
@@ -179,7 +185,7 @@ public final class SyntheticRun {
                 run.faults(),
                 run.verdict(),
                 run.calls(),
-                new RunData.Excerpt(lines, lines.size() + 4000L),
+                new RunData.Excerpt(lines, lines.size() + 4000L, List.of(), List.of()),
                 run.files(),
                 run.gaps(),
                 new NodeSamples(),
@@ -310,23 +316,23 @@ public final class SyntheticRun {
 
     private static RunData run(Calls calls, TestRecord test, FaultsRecord faults, VerdictRecord verdict, String key) {
         List<LogLine> lines = List.of(
-                new LogLine(2_998_000_000L, LogLine.HARNESS, "F1 inject: kill -9 412 (etcd) on n1, the leader"),
-                new LogLine(4_197_000_000L, "n4", "raft: no heartbeat from n1 for 1193 ms, n4 campaigns at term 3"),
-                new LogLine(4_338_000_000L, "n4", "raft: n4 is leader at term 3 with 3 of 5 votes"),
-                new LogLine(8_402_000_000L, LogLine.HARNESS, "F2 inject: 12 directed links, DROP in OUTPUT and INPUT"),
-                new LogLine(9_871_000_000L, "n3", "raft: n3 is leader at term 4 with 3 of 5 votes"),
-                new LogLine(
+                logLine(2_998_000_000L, LogLine.HARNESS, "F1 inject: kill -9 412 (etcd) on n1, the leader"),
+                logLine(4_197_000_000L, "n4", "raft: no heartbeat from n1 for 1193 ms, n4 campaigns at term 3"),
+                logLine(4_338_000_000L, "n4", "raft: n4 is leader at term 3 with 3 of 5 votes"),
+                logLine(8_402_000_000L, LogLine.HARNESS, "F2 inject: 12 directed links, DROP in OUTPUT and INPUT"),
+                logLine(9_871_000_000L, "n3", "raft: n3 is leader at term 4 with 3 of 5 votes"),
+                logLine(
                         9_972_000_000L,
                         "n5",
                         "etcd: range on key \"" + key + "\", serializable, served at revision 207"),
-                new LogLine(18_611_000_000L, LogLine.HARNESS, "F2 healed: 200 of 200 datagrams"));
+                logLine(18_611_000_000L, LogLine.HARNESS, "F2 healed: 200 of 200 datagrams"));
         return new RunData(
                 "results/etcd-register/2026-11-22T15.30.11",
                 test,
                 faults,
                 verdict,
                 calls,
-                new RunData.Excerpt(lines, 4918),
+                new RunData.Excerpt(lines, 4918, List.of(), List.of()),
                 List.of(new RunData.StoredFile("history.edn", 1_100_000), new RunData.StoredFile("replay.sh", 310)),
                 List.of(),
                 new NodeSamples(),

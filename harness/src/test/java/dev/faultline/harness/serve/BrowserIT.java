@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.checkers.history.HistoryWriter;
+import dev.faultline.harness.report.Report;
 import dev.faultline.harness.report.StoredRuns;
+import dev.faultline.harness.report.stored.Call;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import java.net.InetAddress;
@@ -99,6 +103,42 @@ class BrowserIT {
 
     private String hash() {
         return browser.value("location.hash").asText();
+    }
+
+    @Test
+    void an_operation_a_fault_a_node_and_a_search_filter_the_logs() throws Exception {
+        RunFolder run = new RunFolder(results.resolve("etcd-register").resolve(INVALID));
+        RunData data = RunReader.read(run);
+        Call cited = data.excerpt().requests().get(0).call();
+        Files.writeString(
+                Files.createDirectories(run.logs("n2")).resolve("a #1.log"),
+                data.wallText(-1_000_000) + " INFO listening\n"
+                        + data.wallText(data.faults().faults().get(0).injectStart() + 1_000_000)
+                        + " WARN peer is gone\n"
+                        + data.wallText(cited.invokedAt()) + " ERROR <b>pool</b>\n" + "\tat Pool.take\n".repeat(9)
+                        + "\tat Main.main\n");
+        Report.write(run);
+        browser.open(server.address().resolve("/etcd-register/" + INVALID + "/report.html"));
+
+        assertThat(browser.text(".log"))
+                .contains("peer is gone", "<b>pool</b>")
+                .doesNotContain("listening", "Main.main");
+        browser.click("#logs input");
+        browser.type("LISTEN");
+        assertThat(browser.text(".log")).contains("listening").doesNotContain("pool");
+        browser.click("[data-logs=f1]");
+        assertThat(browser.text(".log")).contains("peer is gone").doesNotContain("listening");
+        browser.click("[data-logs=op" + cited.index() + "]");
+        assertThat(browser.text(".log")).contains("pool").doesNotContain("peer is gone");
+        browser.click("#logs input");
+        browser.type("main.main");
+        assertThat(browser.text(".log")).contains("Main.main");
+        browser.click("[data-node=n5]");
+        assertThat(browser.text("#logs output")).isEqualTo("0 shown");
+        URI link = URI.create(browser.value("document.querySelector('.files a[href*=n2]').href")
+                .asText());
+        assertThat(link.toURL().openStream())
+                .hasBinaryContent(Files.readAllBytes(run.logs("n2").resolve("a #1.log")));
     }
 
     @Test

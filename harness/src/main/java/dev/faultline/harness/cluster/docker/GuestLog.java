@@ -6,8 +6,12 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +34,13 @@ final class GuestLog {
                 .withStdOut(true)
                 .withStdErr(true)
                 .withTail(lines)
+                .withTimestamps(to instanceof TimedLog)
                 .exec(new Copy(to))) {
             copy.awaitCompletion();
             if (copy.failure != null) {
                 throw copy.failure;
             }
+            copy.endLine();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProviderException("interrupted while a log was copied", e);
@@ -43,6 +49,8 @@ final class GuestLog {
 
     private static final class Copy extends ResultCallback.Adapter<Frame> {
         private final OutputStream to;
+        private final StringBuilder line = new StringBuilder();
+        private final BitSet frames = new BitSet();
         private volatile @Nullable IOException failure;
 
         Copy(OutputStream to) {
@@ -53,11 +61,34 @@ final class GuestLog {
         public void onNext(Frame frame) {
             try {
                 if (failure == null) {
-                    to.write(frame.getPayload());
+                    add(frame.getPayload());
                 }
             } catch (IOException e) {
                 failure = e;
             }
+        }
+
+        private void add(byte[] frame) throws IOException {
+            if (!(to instanceof TimedLog)) {
+                to.write(frame);
+                return;
+            }
+            frames.set(line.length());
+            for (byte next : frame) {
+                line.append((char) (next & 0xff));
+                if (next == '\n') {
+                    endLine();
+                }
+            }
+        }
+
+        /** ISO 8859-1 keeps every byte as it is. */
+        void endLine() throws IOException {
+            if (!line.isEmpty()) {
+                TimedLog.writeLine(to, StampedLine.of(line.toString(), frames), StandardCharsets.ISO_8859_1);
+            }
+            line.setLength(0);
+            frames.clear();
         }
     }
 }

@@ -11,6 +11,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.LogText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -142,16 +143,13 @@ final class NeighbourContainers {
     List<String> lastLines(Neighbour neighbour) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try {
-            copyLog(neighbour.name(), 20, said);
+            copyLog(neighbour.name(), LogText.LINES_SEARCHED, said);
         } catch (DockerException | IOException e) {
             return List.of("its log cannot be read: " + e.getMessage());
         }
-        List<String> lines = said.toString(StandardCharsets.UTF_8)
-                .lines()
+        return LogText.summary(said.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES).stream()
                 .map(String::strip)
-                .filter(line -> !line.isEmpty())
                 .toList();
-        return lines.subList(Math.max(0, lines.size() - Excerpts.LOG_LINES), lines.size());
     }
 
     /** The exit code; empty while the container runs. */

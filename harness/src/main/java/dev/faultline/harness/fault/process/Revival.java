@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.KeepsLog;
 import dev.faultline.harness.system.KillsAllProcesses;
@@ -206,9 +207,13 @@ public final class Revival {
     }
 
     private String lastLine(Node node) {
-        return NodeLogs.last(field.system(), field.cluster(), node, 1).stream()
-                .map(line -> "; the last line of its log: " + Excerpts.line(line))
-                .findFirst()
+        List<String> lines = LogText.lastMessages(
+                NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED), Excerpts.LOG_LINES);
+        return LogText.firstError(lines)
+                .map(line -> "; its log says: " + Excerpts.line(line))
+                .or(() -> lines.stream()
+                        .reduce((first, last) -> last)
+                        .map(line -> "; the last line of its log: " + Excerpts.line(line)))
                 .orElse("");
     }
 }

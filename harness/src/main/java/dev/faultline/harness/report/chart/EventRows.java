@@ -35,7 +35,14 @@ record EventRows(List<NodeEvent> events, TimeAxis axis) {
         if (byKind.isEmpty()) {
             return;
         }
-        byKind.entrySet().stream().limit(ROWS_MAX).forEach(row -> row(html, row.getKey(), row.getValue()));
+        byKind.entrySet().stream()
+                .limit(ROWS_MAX)
+                .forEach(row -> row(
+                        html,
+                        row.getKey().substring(NodeEvent.KUBERNETES.length()),
+                        row.getValue().stream()
+                                .map(event -> Map.entry(event.time(), String.valueOf(event.detail())))
+                                .toList()));
         boolean cut = byKind.size() > ROWS_MAX || byKind.values().stream().anyMatch(row -> row.size() > MARKS_MAX);
         html.open("div", "class", "row").leaf("span", "").open("div", "class", "pk");
         html.leaf(
@@ -65,10 +72,11 @@ record EventRows(List<NodeEvent> events, TimeAxis axis) {
         return cells;
     }
 
-    private static void row(Html html, String kind, List<NodeEvent> events) {
+    /** @param events the time and the text of each mark */
+    static void row(Html html, String name, List<Map.Entry<Long, String>> events) {
         html.open("div", "class", "row ch al")
                 .open("span", "class", "long")
-                .leaf("b", Shown.cut(kind.substring(NodeEvent.KUBERNETES.length()), 40))
+                .leaf("b", Shown.cut(name, 40))
                 .close()
                 .open("div", "class", "tr");
         events.stream()
@@ -79,9 +87,9 @@ record EventRows(List<NodeEvent> events, TimeAxis axis) {
                         "class",
                         "at fi ev",
                         "style",
-                        TimeAxis.at(event.time()),
+                        TimeAxis.at(event.getKey()),
                         "title",
-                        Shown.cut(Figures.momentWithUnit(event.time()) + ": " + event.detail(), 300)));
+                        Shown.cut(Figures.momentWithUnit(event.getKey()) + ": " + event.getValue(), 300)));
         html.close().close();
     }
 }

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.ViolatingCalls;
 import dev.faultline.harness.store.BackupFigures;
@@ -78,6 +79,7 @@ public final class TimeStack {
         backupRow(html);
         violationRow(html);
         new CheckRows(run.observed(), axis).draw(html);
+        fatalRow(html);
         new LatencyRow(run, tally).draw(html);
         loadRow(html);
         new RateRow("reads", tally.reads, axis, noReads()).draw(html, loadEnd());
@@ -103,6 +105,19 @@ public final class TimeStack {
         html.close();
         new LatencyTable(run.metrics()).draw(html);
         html.close();
+    }
+
+    private void fatalRow(Html html) {
+        List<Map.Entry<Long, String>> marks = run.excerpt().lines().stream()
+                .filter(line -> line.is(LogLine.Mark.QUOTED) && line.at() >= 0)
+                .map(line -> Map.entry(
+                        Math.min(line.at(), axis.end()),
+                        run.name(line.source(), 20) + ": "
+                                + line.text().lines().findFirst().orElse("")))
+                .toList();
+        if (!marks.isEmpty()) {
+            EventRows.row(html, "fatal log lines", marks);
+        }
     }
 
     /**

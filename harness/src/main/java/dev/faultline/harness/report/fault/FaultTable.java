@@ -76,7 +76,10 @@ public final class FaultTable {
         FaultsRecord.Proof proof = fault.proof();
         html.open("tr", "id", span.id());
         html.open("td", "data-l", "fault").open("span").leaf("b", Shown.cut(span.title(), 120));
-        html.leaf("span", " " + who(fault), "class", "q").close().close();
+        html.leaf("span", " " + who(fault) + " ", "class", "q");
+        html.leaf("button", "Logs", "data-logs", span.id(), "hidden", "")
+                .close()
+                .close();
         html.leaf(
                 "td",
                 Figures.moment(span.from()) + " – "

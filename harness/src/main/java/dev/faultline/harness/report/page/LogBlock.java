@@ -1,123 +1,168 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.internal.LogText.Level;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.TimeAxis;
+import dev.faultline.harness.report.stored.Call;
+import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.LogLine;
+import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.report.stored.RunData;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** Shows the log lines nearest to the violation, faults and leader changes, merged by time. */
-final class LogBlock {
-    private static final int LINE_CHARS = 400;
-
-    private final RunData run;
-    private final @Nullable Long violation;
-
-    /**
-     * @param violation the time of the first violation in nanoseconds; null if there is none
-     */
-    LogBlock(RunData run, @Nullable Long violation) {
-        this.run = run;
-        this.violation = violation;
-    }
+/**
+ * Shows the chosen log lines, merged by time, with filters and links to the files. Each row lists in {@code data-in} the
+ * filters that it belongs to. The filter of an operation or a fault also takes the rows of its period.
+ *
+ * @param violation the time of the first violation in nanoseconds
+ */
+record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
+    private static final int FAULTS_MAX = 60;
+    private static final int FILES_MAX = 100;
+    private static final int OPEN_LINES = 6;
+    private static final long AROUND_OPERATION = 250_000_000L;
+    private static final long AFTER_FAULT = 2_000_000_000L;
 
     void draw(Html html) {
         List<LogLine> lines = run.excerpt().lines();
-        html.open("section", "id", "logs").leaf("h2", faultsOrNot());
+        html.open("section", "id", "logs").leaf("h2", "Logs");
         if (lines.isEmpty()) {
-            html.leaf(
-                            "p",
-                            run.excerpt().total() == 0
-                                    ? "No log was collected."
-                                    : "None of the "
-                                            + Figures.count(run.excerpt().total(), "line", "lines")
-                                            + " in the logs has a timestamp close to a fault, a violation or the end of the run.")
-                    .close();
-            return;
+            html.leaf("p", "No log was collected from the nodes.");
+        } else {
+            html.leaf("p", introduction(lines));
+            filters(html, lines);
+            html.open("div", "class", "log", "tabindex", "0", "role", "group", "aria-label", "Log lines");
+            long split = violation.orElse(Long.MAX_VALUE);
+            lines.stream().filter(line -> line.at() <= split).forEach(line -> row(html, line));
+            violation.ifPresent(
+                    at -> html.open("div", "class", "x", "data-t", TimeAxis.seconds(at), "data-in", "notable")
+                            .leaf("span", Figures.moment(at))
+                            .leaf("span", "✕")
+                            .leaf("span", "The violation")
+                            .close());
+            lines.stream().filter(line -> line.at() > split).forEach(line -> row(html, line));
+            html.close();
         }
+        files(html);
+        html.close();
+    }
+
+    private String introduction(List<LogLine> lines) {
+        long shown = lines.stream()
+                .mapToLong(line -> line.text().split("\n", -1).length)
+                .sum();
+        return "This page holds " + Figures.ratio(shown, run.excerpt().total())
+                + " lines, and the search covers only those."
+                + " Notable lines are errors, warnings, lines that name a cited value or request, and new lines, which"
+                + " differ from all earlier ones in more than numbers."
+                + (lines.stream().anyMatch(line -> line.is(Mark.ESTIMATED) && line.at() != LogLine.NO_TIME)
+                        ? " A time with ≈ comes from an earlier line, or from a clock that a fault changed."
+                        : "");
+    }
+
+    private void filters(Html html, List<LogLine> lines) {
+        html.open("div", "class", "tools").open("select", "aria-label", "Lines to show");
+        html.leaf("option", "Notable lines", "value", "notable")
+                .leaf("option", "Errors", "value", "errors")
+                .leaf("option", "All lines", "value", "all");
+        for (CitedRequest request : run.excerpt().requests()) {
+            Call call = request.call();
+            String name = "process " + call.process() + ": " + call.words();
+            period(
+                    html,
+                    "op" + call.index(),
+                    name,
+                    call.invokedAt() - AROUND_OPERATION,
+                    request.end() + AROUND_OPERATION);
+        }
+        faults.stream()
+                .limit(FAULTS_MAX)
+                .forEach(fault -> period(html, fault.id(), fault.title(), fault.from(), fault.to() + AFTER_FAULT));
+        html.close().empty("input", "type", "search", "placeholder", "Search", "aria-label", "Search the log lines");
+        lines.stream()
+                .map(LogLine::source)
+                .distinct()
+                .sorted()
+                .forEach(node -> html.leaf("button", run.name(node, 20), "data-node", node, "aria-pressed", "false"));
+        html.leaf("output", "").close();
+    }
+
+    private static void period(Html html, String id, String name, long from, long to) {
         html.leaf(
-                "p",
-                "The logs of the nodes and of Faultline are merged by time"
-                        + (violation == null ? "" : "; the second column gives seconds relative to the violation")
-                        + ". Showing "
-                        + Figures.ratio(lines.size(), run.excerpt().total())
-                        + " lines: those closest to the start or end of a fault"
-                        + (run.observed().hasRoles() ? " or to a change of leader" : "")
-                        + (violation == null ? "" : " or to the violation") + ".");
-        filter(html, lines);
-        html.open("div", "class", violation == null ? "log plain" : "log");
-        boolean marked = violation == null;
-        for (LogLine line : lines) {
-            if (!marked && violation != null && line.at() > violation) {
-                violation(html);
-                marked = true;
-            }
-            line(html, line);
+                "option",
+                Shown.cut(name, 60),
+                "value",
+                id,
+                "data-from",
+                TimeAxis.seconds(from),
+                "data-to",
+                TimeAxis.seconds(to));
+    }
+
+    private void row(Html html, LogLine line) {
+        List<String> filters = new ArrayList<>();
+        run.excerpt().requests().stream()
+                .filter(request -> request.lines().contains(line))
+                .forEach(request -> filters.add("op" + request.call().index()));
+        boolean cited = !filters.isEmpty() || line.is(Mark.QUOTED);
+        if (cited || line.is(Mark.NEW) || line.level() != Level.INFO) {
+            filters.add(line.level() == Level.ERROR ? "notable errors" : "notable");
         }
-        if (!marked) {
-            violation(html);
-        }
-        html.close().close();
-    }
-
-    private String faultsOrNot() {
-        return run.faults().faults().isEmpty() ? "Logs" : "Logs around the faults";
-    }
-
-    private void filter(Html html, List<LogLine> lines) {
-        TreeSet<String> nodes = new TreeSet<>();
-        lines.stream().filter(l -> !l.fromHarness()).forEach(l -> nodes.add(l.source()));
-        html.open("div", "class", "tools").leaf("span", "Filter by node:");
-        nodes.forEach(n -> html.leaf("button", run.name(n, 20), "data-node", n, "aria-pressed", "false"));
-        html.leaf("span", "Faultline's own lines are always shown.", "class", "q")
-                .close();
-    }
-
-    /** The wall-clock time, which helps to find the line in the log file. */
-    private String wallTime(LogLine line) {
-        try {
-            return Instant.parse(run.test().startedAt())
-                    .plusNanos(line.at())
-                    .truncatedTo(ChronoUnit.MILLIS)
-                    .toString();
-        } catch (DateTimeException e) {
-            return "wall time not recorded";
-        }
-    }
-
-    private void line(Html html, LogLine line) {
+        boolean timed = line.at() != LogLine.NO_TIME;
         html.open(
                 "div",
                 "class",
-                line.fromHarness() ? "h" : "",
+                (line.fromHarness() ? "h" : line.level() == Level.ERROR ? "unsure" : "") + (cited ? " cited" : ""),
                 "data-t",
-                TimeAxis.seconds(line.at()),
+                timed ? TimeAxis.seconds(line.at()) : "none",
                 "data-n",
-                line.fromHarness() ? "" : line.source(),
+                line.source(),
+                "data-in",
+                String.join(" ", filters),
                 "title",
-                wallTime(line));
-        html.leaf("span", Figures.moment(line.at()));
-        if (violation != null) {
-            html.leaf("span", Figures.moment(line.at() - violation));
+                timed ? run.wallText(line.at()) : "");
+        html.leaf("span", timed ? (line.is(Mark.ESTIMATED) ? "≈" : "") + Figures.moment(line.at()) : Figures.DASH);
+        html.leaf(
+                "span",
+                run.name(line.source(), 40),
+                "title",
+                line.file() + ":" + line.number(),
+                "data-tag",
+                cited ? "cited" : line.is(Mark.NEW) ? "new" : "");
+        List<String> text =
+                line.text().stripTrailing().replace("\t", "    ").lines().toList();
+        if (text.size() > OPEN_LINES && !line.is(Mark.QUOTED)) {
+            html.open("details").leaf("summary", text.get(0));
+            text = text.subList(1, text.size());
+        } else {
+            html.open("span");
         }
-        html.leaf("span", run.name(line.source(), 12))
-                .leaf("span", Shown.cut(line.text(), LINE_CHARS))
-                .close();
+        text.forEach(each -> html.text(each).verbatim("\n"));
+        html.close().close();
     }
 
-    private void violation(Html html) {
-        if (violation == null) {
-            return;
+    private void files(Html html) {
+        List<RunData.StoredFile> files = run.excerpt().files();
+        if (!files.isEmpty()) {
+            html.open("p", "class", "q small files").text("Full logs: ");
+            for (RunData.StoredFile file : files.subList(0, Math.min(FILES_MAX, files.size()))) {
+                String path = URLEncoder.encode(file.name(), StandardCharsets.UTF_8);
+                html.leaf(
+                                "a",
+                                file.name(),
+                                "href",
+                                "./" + path.replace("+", "%20").replace("%2F", "/"))
+                        .text(" ");
+            }
+            html.text(files.size() > FILES_MAX ? "and " + (files.size() - FILES_MAX) + " more" : "")
+                    .close();
         }
-        html.open("div", "class", "x", "data-t", TimeAxis.seconds(violation), "data-n", "");
-        html.leaf("span", Figures.moment(violation)).leaf("span", "0").leaf("span", "✕");
-        html.leaf("span", Shown.cut(run.verdict().sentence(), LINE_CHARS)).close();
     }
 }

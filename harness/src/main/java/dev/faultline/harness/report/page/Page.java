@@ -128,7 +128,12 @@ public final class Page {
                     blocks.indexOf(timeline),
                     new Block("backup", "Backup", new BackupBlock(backup, run.names())::draw));
         }
-        blocks.add(new Block("logs", "Logs", new LogBlock(run, violations.isEmpty() ? null : violations.get(0))::draw));
+        blocks.add(
+                run.invalid() && !onlyObjectives() ? blocks.indexOf(timeline) : blocks.size(),
+                new Block(
+                        "logs",
+                        "Logs",
+                        new LogBlock(run, faults, violations.stream().findFirst())::draw));
         blocks.add(new Block("all", "Details", new DetailsBlock(run)::draw));
         if (sign != VerdictSign.VALID && onlyObjectives()) {
             blocks.remove(recovery);

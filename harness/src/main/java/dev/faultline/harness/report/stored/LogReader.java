@@ -1,158 +1,213 @@
 package dev.faultline.harness.report.stored;
 
-import java.io.BufferedReader;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.checkers.sanity.LogPatterns;
+import dev.faultline.harness.internal.LineSplitter;
+import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogText.Level;
+import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.report.stored.LogLine.Mark;
+import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Streams logs once and keeps the few lines nearest to the times of interest. Each line is assigned to the nearest such
- * time. Lines that mention leaders, faults or errors may be farther away. Among lines that differ only in numbers, the
- * nearest is kept. A timestamp without a zone is UTC, which nodes and the harness use.
- */
+/** Streams one log, joins each line with its stack trace, and offers these entries to a {@link LogSelection}. */
 final class LogReader {
-    private static final int MOST_LINES = 38;
-    private static final int MOST_MOMENTS = 16;
-    private static final int LEAST_QUOTA = 2;
-    private static final long NEAR = 4_000_000_000L;
-    private static final long TELLING = 5;
-    private static final int TIME_WITHIN = 160;
+    /** This holds several times the 1,024 frames that a JVM prints. The rest of a longer trace becomes another entry. */
+    static final int ENTRY_CHARS = 256 << 10;
 
-    /**
-     * Matches a time after an ISO date, at the start of the line, or after a Redis date such as {@code 22 Nov 2026},
-     * which is ignored.
-     */
-    private static final Pattern TIME = Pattern.compile(
-            "(?:(\\d{4}-\\d\\d-\\d\\d)[ T]|^|(?<=\\d [A-Z][a-z]{2} \\d{4} ))(\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?");
+    private static final int KINDS_MAX = 100_000;
+    private static final long TRACE_NANOS = 1_000_000_000L;
+    private static final Pattern CONTINUES =
+            Pattern.compile("(?:\\t|  )\\s*+(?!\\d+[-:/]\\d|INFO|WARN|ERROR)|Caused by: |stack backtrace:");
+    private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]*(?:Exception|Error)(?::|$)|Traceback \\(");
 
-    private static final Pattern TELLS = Pattern.compile(
-            "leader|elect|campaign|candidate|panic|fatal|corrupt|cut |heal|inject|prove|recover|kill|pause",
-            Pattern.CASE_INSENSITIVE);
+    private final String file;
+    private final String source;
+    private final LineClock clock;
+    private final List<String> quotes;
+    private final LogSelection selection;
+    private final Set<Long> kinds = new HashSet<>();
+    private @Nullable Entry entry;
+    private long lines;
 
-    /** Counts, ports, times, and the ids of members and requests. */
-    private static final Pattern NUMBERS = Pattern.compile("\\b[0-9a-f]{8,}\\b|[0-9]+");
-
-    private final Instant origin;
-    private final List<Near> moments = new ArrayList<>();
-    private final int quota;
-    private long total;
-
-    /**
-     * @param origin the history's time zero
-     * @param moments nanoseconds, the most important first
-     */
-    LogReader(Instant origin, List<Long> moments) {
-        this.origin = origin;
-        moments.stream().distinct().limit(MOST_MOMENTS).forEach(m -> this.moments.add(new Near(m)));
-        this.quota = Math.max(LEAST_QUOTA, MOST_LINES / Math.max(1, this.moments.size()));
+    private LogReader(RunData run, String file, String source, LogSelection selection) {
+        this.file = file;
+        this.source = source;
+        this.selection = selection;
+        this.quotes = source.equals(LogLine.HARNESS) ? List.of() : quotes(run);
+        this.clock = new LineClock(
+                run.origin(),
+                run.end(),
+                run.faults().faults().stream()
+                        .filter(fault ->
+                                fault.includes("clock") && fault.targets().contains(source))
+                        .toList());
     }
 
-    void read(Path file, String source) throws IOException {
-        try (BufferedReader in =
-                new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                total++;
-                consider(line, source);
-            }
-        }
-    }
-
-    RunData.Excerpt excerpt() {
-        List<LogLine> lines = new ArrayList<>();
-        moments.forEach(m -> m.kept.forEach(k -> lines.add(k.line)));
-        lines.sort(Comparator.comparingLong(LogLine::at));
-        return new RunData.Excerpt(lines, total);
-    }
-
-    private void consider(String line, String source) {
-        Matcher time = TIME.matcher(line).region(0, Math.min(TIME_WITHIN, line.length()));
-        if (moments.isEmpty() || !time.find()) {
-            return;
-        }
-        long at;
-        try {
-            at = nanos(time);
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return;
-        }
-        if (at < 0) {
-            return; // the start of the nodes is no part of the run
-        }
-        Near nearest = moments.stream()
-                .min(Comparator.comparingLong(m -> Math.abs(m.moment - at)))
-                .orElseThrow();
-        long distance = Math.abs(nearest.moment - at) / (TELLS.matcher(line).find() ? TELLING : 1);
-        if (distance <= NEAR && (nearest.kept.size() < quota || distance < nearest.farthest().distance)) {
-            String text = time.start() <= 1 ? line.substring(time.end()).strip() : line;
-            nearest.keep(
-                    new Kept(
-                            new LogLine(at, source, text),
-                            distance,
-                            NUMBERS.matcher(text).replaceAll("#")),
-                    quota);
-        }
-    }
-
-    private long nanos(Matcher time) {
-        String fraction = time.group(3) == null ? "" : "." + time.group(3);
-        LocalTime clock = LocalTime.parse(time.group(2) + fraction);
-        String zone = time.group(4);
-        ZoneOffset offset = zone == null || zone.equals("Z") ? ZoneOffset.UTC : ZoneOffset.of(zone);
-        LocalDate day = time.group(1) == null ? day(clock, offset) : LocalDate.parse(time.group(1));
-        return origin.until(day.atTime(clock).toInstant(offset), ChronoUnit.NANOS);
-    }
-
-    /** For a time without a date, picks the day that puts it nearest to the start of the run. */
-    private LocalDate day(LocalTime clock, ZoneOffset offset) {
-        LocalDateTime began = LocalDateTime.ofInstant(origin, offset);
-        long late = Duration.between(began, began.toLocalDate().atTime(clock)).toHours();
-        return began.toLocalDate().plusDays(late < -12 ? 1 : late > 12 ? -1 : 0);
-    }
-
-    private record Kept(LogLine line, long distance, String likeness) {
-        boolean resembles(Kept other) {
-            return likeness.equals(other.likeness) && line.source().equals(other.line.source());
-        }
-    }
-
-    /** The lines kept for one moment, at most the quota. */
-    private static final class Near {
-        private final long moment;
-        private final List<Kept> kept = new ArrayList<>();
-
-        Near(long moment) {
-            this.moment = moment;
-        }
-
-        Kept farthest() {
-            return kept.stream().max(Comparator.comparingLong(Kept::distance)).orElseThrow();
-        }
-
-        void keep(Kept line, int quota) {
-            for (Kept other : kept) {
-                if (other.resembles(line) && other.distance <= line.distance) {
-                    return;
+    /** @param unreadable receives each log that could not be read to its end */
+    static RunData.Excerpt read(RunData run, RunFolder folder, BiConsumer<Path, Exception> unreadable) {
+        LogSelection selection = new LogSelection(run, CitedRequest.of(run, folder));
+        List<RunData.StoredFile> logs = new ArrayList<>();
+        long total = 0;
+        for (RunData.StoredFile stored : run.files()) {
+            Path path = folder.path().resolve(stored.name());
+            Optional<String> source = path.equals(folder.log()) ? Optional.of(LogLine.HARNESS) : source(stored.name());
+            if (source.isPresent() && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+                LogReader reader = new LogReader(run, stored.name(), source.get(), selection);
+                try {
+                    reader.readFile(path);
+                } catch (IOException | UncheckedIOException e) {
+                    unreadable.accept(path, e);
                 }
+                total += reader.lines;
+                logs.add(stored);
             }
-            kept.removeIf(other -> other.resembles(line));
-            kept.add(line);
-            if (kept.size() > quota) {
-                kept.remove(farthest());
+        }
+        return selection.excerpt(total, logs);
+    }
+
+    /** The node, service or pod that wrote a file of the run; empty unless the file is a log. */
+    private static Optional<String> source(String file) {
+        String[] names = file.replaceFirst("^restore/", "").split("/", -1);
+        return TimedLog.DIRECTORIES.contains(names[0]) && (names.length > 2 || file.endsWith(".log"))
+                ? Optional.of(names[1].replaceFirst("\\.log$", ""))
+                : Optional.empty();
+    }
+
+    /** The beginnings of the lines that the verdict quotes. The check for fatal messages decodes them as ISO 8859-1. */
+    private static List<String> quotes(RunData run) {
+        return run.verdict().findings().stream()
+                .flatMap(found -> found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
+                        ? messages.stream().map(String::valueOf)
+                        : Stream.<String>empty())
+                .flatMap(quote -> Stream.of(quote, new String(quote.getBytes(ISO_8859_1), UTF_8)))
+                .map(quote -> LogText.withoutColors(quote).strip())
+                .map(quote -> quote.substring(0, Math.min(200, quote.length())))
+                .filter(quote -> !quote.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private void readFile(Path log) throws IOException {
+        Optional<Path> timesFile = TimedLog.timesOf(log).filter(Files::isRegularFile);
+        try (Stream<String> recorded =
+                timesFile.isPresent() ? Files.lines(timesFile.get(), ISO_8859_1) : Stream.empty()) {
+            Iterator<String> times = recorded.iterator();
+            LineSplitter splitter =
+                    new LineSplitter(line -> add(LogText.withoutColors(line), times.hasNext() ? times.next() : null));
+            Files.copy(log, splitter);
+            splitter.finish();
+        }
+        offer();
+    }
+
+    private void add(String line, @Nullable String recorded) {
+        lines++;
+        boolean frame = line.isBlank() || LogText.isFrame(line);
+        long at = clock.next(frame ? "" : line, recorded);
+        if (entry != null && entry.isContinuedBy(line, frame, at)) {
+            entry.append(line, frame);
+        } else {
+            offer();
+            entry = new Entry(line, at);
+        }
+        String stripped = line.stripLeading();
+        for (String quote : quotes) {
+            if (stripped.startsWith(quote)) {
+                entry.marks.add(Mark.QUOTED);
+            }
+        }
+    }
+
+    private void offer() {
+        Entry done = entry;
+        if (done == null || (source.equals(LogLine.HARNESS) && done.at < 0)) {
+            return;
+        }
+        long kind = 31L * file.hashCode() + done.level.ordinal();
+        for (String word : done.words) {
+            kind = isVariable(word) ? kind : kind * 1_000_003 + word.hashCode();
+        }
+        if (kinds.size() < KINDS_MAX && kinds.add(kind) && done.at >= 0 && !source.equals(LogLine.HARNESS)) {
+            done.marks.add(Mark.NEW);
+        }
+        Level level = done.marks.contains(Mark.QUOTED) ? Level.ERROR : done.level;
+        selection.offer(
+                new LogLine(done.at, source, done.text.toString(), file, done.number, level, done.marks),
+                kind,
+                done.words);
+    }
+
+    /** Whether a word has a digit, or could be part of a hexadecimal ID. */
+    private static boolean isVariable(String word) {
+        boolean hex = true;
+        for (int i = 0; i < word.length(); i++) {
+            char c = word.charAt(i);
+            if (c >= '0' && c <= '9') {
+                return true;
+            }
+            hex &= c >= 'a' && c <= 'f';
+        }
+        return hex && word.length() >= 4;
+    }
+
+    /** The entry that is being read. */
+    private final class Entry {
+        final long at;
+        final long number = lines;
+        final StringBuilder text;
+        final List<String> words;
+        final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+        Level level;
+
+        /** An exception belongs to the message before it, and Python names it after the frames. */
+        private boolean awaitsException;
+
+        Entry(String line, long at) {
+            this.at = at;
+            text = new StringBuilder(clock.isEstimated() ? line : clock.withoutTime(line));
+            words = LogText.words(line);
+            level = LogText.level(words);
+            awaitsException = level != Level.INFO
+                    && (line.startsWith("Traceback") || !EXCEPTION.matcher(line).lookingAt());
+            if (clock.isEstimated()) {
+                marks.add(Mark.ESTIMATED);
+            }
+        }
+
+        boolean isContinuedBy(String line, boolean frame, long time) {
+            return text.length() + line.length() < ENTRY_CHARS
+                    && time - at < TRACE_NANOS
+                    && (frame
+                            || CONTINUES.matcher(line).lookingAt()
+                            || (awaitsException && EXCEPTION.matcher(line).lookingAt()));
+        }
+
+        void append(String line, boolean frame) {
+            text.append('\n').append(line);
+            if (!frame) {
+                words.addAll(LogText.words(line));
+                awaitsException &=
+                        line.startsWith("Traceback") || !EXCEPTION.matcher(line).lookingAt();
+            } else if (level == Level.INFO && !line.isBlank()) {
+                level = Level.WARNING;
             }
         }
     }

@@ -8,8 +8,12 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,10 +57,15 @@ public record RunData(
     /**
      * @param lines in order of time
      * @param total lines in all logs
+     * @param files the logs
      */
-    public record Excerpt(List<LogLine> lines, long total) {
+    public record Excerpt(List<LogLine> lines, long total, List<StoredFile> files, List<CitedRequest> requests) {
+        public static final Excerpt NONE = new Excerpt(List.of(), 0, List.of(), List.of());
+
         public Excerpt {
             lines = List.copyOf(lines);
+            files = List.copyOf(files);
+            requests = List.copyOf(requests);
         }
     }
 
@@ -70,6 +79,22 @@ public record RunData(
     /** A node's display name. Names other than service names are truncated to this length. */
     public String name(String node, int chars) {
         return names().nodes().contains(node) ? names().of(node) : Shown.cut(node, chars);
+    }
+
+    /** The wall-clock time of the history's time zero; empty if the run did not record it. */
+    Optional<Instant> origin() {
+        try {
+            return Optional.of(Instant.parse(String.valueOf(test.startedAt())));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A time of the history in UTC, as ISO 8601; empty if the run did not record its start. */
+    public String wallText(long nanos) {
+        return origin().map(zero ->
+                        zero.plusNanos(nanos).truncatedTo(ChronoUnit.MILLIS).toString())
+                .orElse("");
     }
 
     public boolean valid() {

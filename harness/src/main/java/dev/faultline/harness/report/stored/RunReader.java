@@ -28,7 +28,6 @@ import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,7 @@ public final class RunReader {
                 faults,
                 verdict,
                 calls,
-                new RunData.Excerpt(List.of(), 0),
+                RunData.Excerpt.NONE,
                 files(),
                 gaps,
                 observed(),
@@ -166,33 +165,11 @@ public final class RunReader {
     }
 
     private RunData withLogs(RunData run) {
-        List<Long> moments =
-                new ArrayList<>(ViolatingCalls.times(run).stream().limit(1).toList());
-        for (FaultsRecord.Window fault : run.faults().faults()) {
-            moments.add(fault.injectStart());
-            if (fault.healEnd() != null) {
-                moments.add(fault.healEnd());
-            }
-        }
-        run.nodes().stream()
-                .flatMap(node -> run.observed().roles(node).stream())
-                .filter(change -> change.role().equals(RoleChange.LEADER) && change.at() > 0)
-                .map(RoleChange::at)
-                .sorted()
-                .forEach(moments::add);
-        if (moments.isEmpty()) {
-            moments.add(run.end());
-        }
-        RunData.Excerpt excerpt = new RunData.Excerpt(List.of(), 0);
+        RunData.Excerpt excerpt = RunData.Excerpt.NONE;
         try {
-            LogReader logs = new LogReader(Instant.parse(run.test().startedAt()), moments);
-            if (Files.exists(folder.log())) {
-                logs.read(folder.log(), LogLine.HARNESS);
-            }
-            nodeLogs(logs);
-            excerpt = logs.excerpt();
-        } catch (IOException | RuntimeException e) {
-            gap(folder.path().resolve("node logs"), e);
+            excerpt = LogReader.read(run, folder, this::gap);
+        } catch (RuntimeException e) {
+            gap(folder.logs(), e);
         }
         return new RunData(
                 run.path(),
@@ -209,23 +186,13 @@ public final class RunReader {
                 run.load());
     }
 
-    private void nodeLogs(LogReader logs) throws IOException {
-        Path all = folder.logs("");
-        if (!Files.isDirectory(all)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(all, 3)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                logs.read(file, all.relativize(file).getName(0).toString());
-            }
-        }
-    }
-
     private List<RunData.StoredFile> files() {
         List<RunData.StoredFile> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(folder.path(), 4)) {
+        // The dot makes the walk enter a link such as "latest".
+        Path root = folder.path().resolve(".");
+        try (Stream<Path> files = Files.walk(root, 4)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                found.add(new RunData.StoredFile(folder.path().relativize(file).toString(), Files.size(file)));
+                found.add(new RunData.StoredFile(root.relativize(file).toString(), Files.size(file)));
             }
         } catch (IOException e) {
             gap(folder.path(), e);

@@ -131,6 +131,8 @@ final class CitedTable {
                     .text(" ");
         }
         html.text(inForce.isEmpty() ? Figures.DASH : "").close().close().close();
+        RequestDetails.draw(html.open("tr", "class", "sent").open("td", "colspan", "5"), run, call);
+        html.close().close();
     }
 
     private static boolean isCulprit(List<Cited> cited) {

@@ -131,7 +131,9 @@ public final class ViolationBlock {
             html.open("li", "class", bad ? "x" : "");
             html.leaf("span", Integer.toString(i + 1), "class", bad ? "pin x" : "pin");
             html.leaf("span", headline(steps.get(i)), "class", bad ? "m bad" : "m");
-            html.text(prose(witness, steps, i)).close();
+            html.text(prose(witness, steps, i));
+            RequestDetails.draw(html, run, steps.get(i));
+            html.close();
         }
         html.close();
     }

@@ -12,6 +12,7 @@ import dev.faultline.harness.fault.disk.BreakDisk;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.fault.process.Kill;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.FailedStarts.Failure;
 import dev.faultline.harness.system.NodeLogs;
@@ -43,6 +44,7 @@ final class Restarts {
     private final Map<String, Long> lastExits = new TreeMap<>();
     private final Map<String, Integer> exits = new TreeMap<>();
     private final Map<String, List<String>> logs = new TreeMap<>();
+    private final Map<String, List<String>> earlierLogs = new TreeMap<>();
 
     Restarts(Field field, List<FaultWindow> windows, Supervisor supervisor) {
         this.supervisor = supervisor;
@@ -84,7 +86,8 @@ final class Restarts {
                     && !supervisor.explains(node.name())) {
                 exits.merge(node.name(), 1, Integer::sum);
                 lastExits.put(node.name(), field.clock().nanos());
-                logs.put(node.name(), NodeLogs.last(field.system(), field.cluster(), node, Failure.LINES));
+                earlierLogs.put(node.name(), logs.getOrDefault(node.name(), List.of()));
+                logs.put(node.name(), NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED));
                 field.system().start(node, field.cluster(), field.options(), false);
             }
         }
@@ -104,10 +107,11 @@ final class Restarts {
             if (count >= EXITS_MIN
                     && lastExits.getOrDefault(node, 0L) >= lately
                     && !field.system().ready(field.cluster().node(node))) {
-                failed.add(new Failure(
+                failed.add(Failure.of(
                         node,
                         crash.planned.name() + " (" + crash.fault.description() + ")",
                         "it exited " + count + " times in " + Excerpts.seconds(waited) + " without any active fault",
+                        requireNonNull(earlierLogs.get(node)),
                         requireNonNull(logs.get(node))));
             }
         });

@@ -1,10 +1,12 @@
 package dev.faultline.harness.store.internal;
 
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code failed-starts.json}: the nodes that could not start again after a kill or a power loss. */
 public record FailedStarts(List<Failure> nodes) {
@@ -16,10 +18,25 @@ public record FailedStarts(List<Failure> nodes) {
      * @param after the crash, such as {@code F2 (kill n1)}
      * @param how what became of the attempts to start the node
      * @param log the last lines of the node's log
+     * @param firstError of the last start; null if it logged none, and in runs of releases up to 0.4
      */
-    public record Failure(String node, String after, String how, List<String> log) {
-        /** How many lines of a log are kept. */
-        public static final int LINES = 30;
+    public record Failure(
+            String node,
+            String after,
+            String how,
+            List<String> log,
+            @Nullable String firstError) {
+        private static final int LINES = 30;
+
+        /**
+         * @param earlier the end of the node's log before its last start
+         * @param log the end of that log now
+         */
+        public static Failure of(String node, String after, String how, List<String> earlier, List<String> log) {
+            List<String> added = LogText.added(earlier, log);
+            List<String> kept = added.isEmpty() ? LogText.lastMessages(log, LINES) : LogText.summary(added, LINES);
+            return new Failure(node, after, how, kept, LogText.firstError(added).orElse(null));
+        }
 
         public Failure {
             log = List.copyOf(log);

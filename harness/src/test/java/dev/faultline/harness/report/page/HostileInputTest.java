@@ -7,7 +7,6 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.SyntheticRun;
-import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.RunData;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,8 @@ class HostileInputTest {
     void a_key_and_a_log_line_that_are_markup_stay_text() throws Exception {
         List<String> keys = new ArrayList<>(SyntheticRun.KEYS);
         keys.replaceAll(k -> k + SCRIPT);
-        RunData run = SyntheticRun.with(SyntheticRun.invalid(keys), List.of(new LogLine(9_000_000_000L, "n5", LOG)));
+        RunData run =
+                SyntheticRun.with(SyntheticRun.invalid(keys), List.of(SyntheticRun.logLine(9_000_000_000L, "n5", LOG)));
         String html = Page.render(run);
         ParsedPage page = ParsedPage.of(html);
 

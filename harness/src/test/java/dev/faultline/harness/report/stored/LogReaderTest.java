@@ -1,105 +1,181 @@
 package dev.faultline.harness.report.stored;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.internal.LogText.Level;
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.report.ParsedPage;
+import dev.faultline.harness.report.StoredRuns;
+import dev.faultline.harness.report.page.Page;
+import dev.faultline.harness.report.stored.LogLine.Mark;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** In the run of these tests, the element 150 is added at 10 s, which is 00:00:05, and is lost. */
 class LogReaderTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final Instant ORIGIN = Instant.parse("2026-11-22T15:30:11.500Z");
+    private static final Instant ORIGIN = Instant.parse("2026-11-22T23:59:55Z");
 
     @TempDir
-    Path folder;
+    Path results;
 
-    private LogReader logs;
+    private RunFolder run;
+    private Path log;
 
     @BeforeEach
-    void the_moment_that_matters_is_at_ten_seconds() {
-        logs = new LogReader(ORIGIN, List.of(10 * SECOND));
+    void storeRun() throws IOException {
+        run = StoredRuns.begun(results, "run", ORIGIN);
+        log = Files.createDirectories(run.logs("n1")).resolve("db.log");
+        Files.writeString(run.history(), """
+                {:index 0 :time 10000000000 :type :invoke :process 3 :f :add :value 150}
+                {:index 1 :time 10001000000 :type :ok :process 3 :f :add :value 150}
+                """);
+        verdict(List.of(), List.of(new Violation(null, "lost", 1, List.of(), List.of(), "")));
+    }
+
+    private void verdict(List<Found> findings, List<Violation> violations) {
+        Json.write(run.verdict(), new VerdictRecord("invalid", "", List.of(), findings, violations, Map.of(), 0));
+    }
+
+    private RunData.Excerpt read(String... lines) throws IOException {
+        Files.write(log, List.of(lines));
+        return RunReader.read(run).excerpt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-11-23 00:00:05.100000 E | raft",
+                "2026-11-23T01:00:05,100+0100 ERROR",
+                "37:M 23 Nov 2026 00:00:05.100 # Error",
+                "[1] 2026/11/23 00:00:05.100000 [ERR]",
+                "10.0.0.1 - - [23/Nov/2026:02:00:05.1 +0200] \"POST / HTTP/1.1\" 502",
+                "E1123 00:00:05.100000 1 store.go:41]",
+                "{\"level\":\"error\",\"ts\":1795392005.1}",
+                "{\"level\":50,\"time\":1795392005100}",
+                "2026-11-23  0:00:05.1 0 [ERROR]",
+                "00:00:05.100 \u001b[31mERROR\u001b[0m"
+            })
+    void without_recorded_times_a_line_states_its_own(String text) throws IOException {
+        LogLine line = read(text).lines().get(0);
+        assertThat(line.at()).isEqualTo(10_100_000_000L);
+        assertThat(line.level()).isEqualTo(Level.ERROR);
     }
 
     @Test
-    void a_line_is_placed_by_the_time_it_names_however_that_is_written() throws IOException {
-        read(
-                "n1",
-                "2026-11-22 15:30:21.400000 I | raft: one",
-                "{\"level\":\"info\",\"ts\":\"2026-11-22T15:30:21.500Z\",\"msg\":\"two\"}",
-                "2026-11-22T16:30:21,600+0100 three",
-                "37:M 22 Nov 2026 15:30:21.700 * four",
-                "no time at all",
-                "2026-13-45 99:99:99 no time either");
-        assertThat(logs.excerpt().total()).isEqualTo(6);
-        assertThat(logs.excerpt().lines())
+    void a_line_without_a_plausible_time_is_kept() throws IOException {
+        assertThat(read("banner", "00:00:05 a", "b", "2026-13-45 99:99:99 c", "2031-01-01 00:00:00 d", "23:00:00 e")
+                        .lines())
                 .extracting(LogLine::at)
-                .containsExactly(9_900_000_000L, 10 * SECOND, 10_100_000_000L, 10_200_000_000L);
-        assertThat(logs.excerpt().lines().get(0).text()).isEqualTo("I | raft: one");
+                .containsExactly(LogLine.NO_TIME, 10 * SECOND, 10 * SECOND, 10 * SECOND, 10 * SECOND, 10 * SECOND);
     }
 
     @Test
-    void the_nearest_lines_are_kept_and_all_are_counted() throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (int i = 0; i < 2000; i++) {
-            String letters = Integer.toString(i, 36).replaceAll("[0-9]", "_") + "x".repeat(i % 50);
-            lines.add(ORIGIN.plusMillis(9000 + i) + " word " + letters);
+    void recorded_times_win_and_stay_with_their_lines_when_a_secret_spans_two() throws IOException {
+        Secrets.add(Secret.of("reader_password", "k3y-upper-half\nk3y-lower-half"));
+        List<String> lines = List.of("reader_password=k3y-upper-half\n", "k3y-lower-half\r\n", "00:00:09 a\rb");
+        try (TimedLog out = new TimedLog(log, Secrets.mask(Files.newOutputStream(log)))) {
+            for (int i = 0; i < lines.size(); i++) {
+                TimedLog.writeLine(out, new StampedLine(ORIGIN.plusSeconds(i), lines.get(i)), UTF_8);
+            }
         }
-        read("n1", lines.toArray(String[]::new));
-        assertThat(logs.excerpt().total()).isEqualTo(2000);
-        assertThat(logs.excerpt().lines()).hasSize(38).isSortedAccordingTo((a, b) -> Long.compare(a.at(), b.at()));
-        assertThat(logs.excerpt().lines()).allMatch(l -> Math.abs(l.at() - 10 * SECOND) < SECOND / 10);
+        assertThat(Files.readString(log)).isEqualTo("reader_password=***\n***\r\n00:00:09 a\rb");
+        assertThat(RunReader.read(run).excerpt().lines())
+                .extracting(LogLine::at)
+                .containsExactly(0L, SECOND, 2 * SECOND);
     }
 
     @Test
-    void a_line_that_speaks_of_a_leader_may_be_farther_away() throws IOException {
-        read("n1", ORIGIN.plusSeconds(15) + " n3 became leader", ORIGIN.plusSeconds(15) + " compacted");
-        assertThat(logs.excerpt().lines()).extracting(LogLine::text).containsExactly("n3 became leader");
+    void damaged_times_and_bytes_that_are_no_text_do_no_harm() throws IOException {
+        Path times = TimedLog.timesOf(log).orElseThrow();
+        Files.createDirectories(times.getParent());
+        Files.writeString(times, "\u00ff".repeat(16) + "\n17953", ISO_8859_1);
+        Files.writeString(log, "\u00ff\n00:00:05 b\n00:00:06 c", ISO_8859_1);
+        RunFolder latest = new RunFolder(Files.createSymbolicLink(results.resolve("latest"), run.path()));
+        assertThat(RunReader.read(latest).excerpt().lines())
+                .extracting(LogLine::text)
+                .containsExactly("\ufffd", "b", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ERROR no\njava.io.IOException: a\n\tat A.b(A.java:1)\nCaused by: x.Y: z\n\t... 3 more",
+                "ERROR no\nTraceback (most recent call last):\n  File \"a.py\", line 1\n    f()\nValueError: x",
+                "panic: x\n\ngoroutine 1 [running]:\ngo.etcd.io/raft/v3.(*log).to(0x1, {0x2})\n\t/log.go:2 +0x1\ncreated by a.b"
+            })
+    void a_stack_trace_stays_with_its_message(String trace) throws IOException {
+        assertThat(read("before", trace, "after").lines())
+                .extracting(LogLine::text)
+                .containsExactly("before", trace, "after");
     }
 
     @Test
-    void of_lines_that_differ_in_numbers_only_the_nearest_is_kept() throws IOException {
-        read(
-                "n1",
-                ORIGIN.plusMillis(9100) + " dial failed 1",
-                ORIGIN.plusMillis(9900) + " dial failed 2",
-                ORIGIN.plusMillis(10_400) + " dial failed 3");
-        assertThat(logs.excerpt().lines()).extracting(LogLine::text).containsExactly("dial failed 2");
+    void a_request_is_named_by_its_value_or_its_trace_but_not_by_parts_of_other_numbers() throws IOException {
+        String trace = "0af7651916cd43dd8448eb211c80319c";
+        Files.writeString(
+                Files.createDirectories(run.clientLog(0).getParent()).resolve("client-0-replies.log"),
+                "process 3 at 10000000000 traceparent=00-" + trace + "-8448eb211c80319c-01: \n");
+        RunData.Excerpt excerpt = read(
+                "00:00:01 INFO 150 connections",
+                "00:00:05.150 ERROR 1500 at 10.0.0.150 in store.go:150 after 150ms at 00:00:05,150",
+                "00:00:05 INFO trace_id=" + trace,
+                "00:00:08 ERROR dropped order-150.");
+        assertThat(excerpt.requests().get(0).lines())
+                .extracting(LogLine::number)
+                .containsExactly(4L, 3L);
     }
 
     @Test
-    void a_time_without_a_date_is_of_the_day_that_is_nearest() throws IOException {
-        read("faultline", "15:30:21.400 WARN  one");
-        assertThat(logs.excerpt().lines()).containsExactly(new LogLine(9_900_000_000L, "faultline", "WARN  one"));
-        logs = new LogReader(Instant.parse("2026-11-22T23:59:55Z"), List.of(10 * SECOND));
-        read("faultline", "00:00:05.000 two");
-        assertThat(logs.excerpt().lines()).containsExactly(new LogLine(10 * SECOND, "faultline", "two"));
+    void errors_and_new_lines_survive_a_flood() throws IOException {
+        List<String> lines =
+                new ArrayList<>(List.of("23:59:50 INFO served 0", "23:59:51 ERROR early", "23:59:56 INFO compacting"));
+        for (int i = 0; i < 3_000; i++) {
+            lines.add("00:00:05 INFO served " + i);
+        }
+        RunData.Excerpt excerpt = read(lines.toArray(String[]::new));
+        assertThat(excerpt.total()).isEqualTo(3_003);
+        assertThat(excerpt.lines())
+                .hasSizeLessThan(1_100)
+                .extracting(LogLine::text)
+                .contains("ERROR early");
+        assertThat(excerpt.lines())
+                .filteredOn(line -> line.is(Mark.NEW))
+                .extracting(LogLine::text)
+                .containsExactly("INFO compacting");
     }
 
     @Test
-    void what_was_logged_before_the_run_is_counted_only() throws IOException {
-        logs = new LogReader(ORIGIN, List.of(0L));
-        read("n1", ORIGIN.minusMillis(1) + " elected leader", ORIGIN + " begins");
-        assertThat(logs.excerpt()).isEqualTo(new RunData.Excerpt(List.of(new LogLine(0, "n1", "begins")), 2));
-    }
-
-    @Test
-    void bytes_that_are_no_text_do_no_harm() throws IOException {
-        byte[] line = (ORIGIN.plusSeconds(10) + " a\n").getBytes(StandardCharsets.UTF_8);
-        line[line.length - 2] = (byte) 0xff;
-        Files.write(folder.resolve("log"), line);
-        logs.read(folder.resolve("log"), "n1");
-        assertThat(logs.excerpt().lines()).extracting(LogLine::text).containsExactly("\ufffd");
-    }
-
-    private void read(String source, String... lines) throws IOException {
-        Files.write(folder.resolve("log"), List.of(lines));
-        logs.read(folder.resolve("log"), source);
+    void a_quoted_panic_is_shown_whole_on_a_bounded_page() throws Exception {
+        verdict(List.of(new Found("logs", "invalid", "panic", Map.of("messages", List.of("panic: lost")))), List.of());
+        Files.writeString(
+                log,
+                ("00:00:05 ERROR " + "\"".repeat(20_000) + "\n").repeat(200) + "panic: lost\n"
+                        + "main.f()\n\t/f.go:1\n".repeat(500) + "main.main()\n");
+        String html = Page.render(RunReader.read(run));
+        assertThat(html.length()).isLessThan(4_200_000);
+        ParsedPage page = ParsedPage.of(html);
+        assertThat(page.text("logs")).contains("panic: lost\n" + "main.f()\n    /f.go:1\n".repeat(500) + "main.main()");
+        assertThat(page.text("timeline")).contains("fatal log lines");
     }
 }

@@ -4,12 +4,14 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.Trap;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.option.internal.ExtendLoad;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.FailedStarts.Failure;
 import dev.faultline.harness.system.NodeLogs;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,7 @@ final class FirstStart {
     private final RunContext run;
     private final Field field;
     private final Set<Node> started = ConcurrentHashMap.newKeySet();
+    private final Map<Node, List<String>> earlierLogs = new ConcurrentHashMap<>();
     private final long began;
 
     FirstStart(RunContext run, Field field) {
@@ -73,6 +76,10 @@ final class FirstStart {
         run.progress.step(name, run.names(field.cluster()).in(sentence) + "  proved", run.millisSince(began));
     }
 
+    private List<String> log(Node node) {
+        return NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED);
+    }
+
     private boolean runs(Node node) {
         return field.system().process(node).isPresent();
     }
@@ -82,6 +89,7 @@ final class FirstStart {
         try {
             cluster.each(cluster.nodes(), node -> {
                 if (!started.contains(node) || !runs(node)) {
+                    earlierLogs.put(node, started.contains(node) ? log(node) : List.of());
                     field.system().start(node, cluster, field.options(), !started.contains(node));
                     started.add(node);
                 }
@@ -108,9 +116,9 @@ final class FirstStart {
                 .findFirst()
                 .orElse("")
                 .replaceFirst("; the last lines of .*", "");
-        List<String> log = NodeLogs.last(field.system(), field.cluster(), node, Failure.LINES);
+        String after = "a crash in its first start (" + crash.description() + ")";
         new FailedStarts(List.of(
-                        new Failure(node.name(), "a crash in its first start (" + crash.description() + ")", how, log)))
+                        Failure.of(node.name(), after, how, earlierLogs.getOrDefault(node, List.of()), log(node))))
                 .write(run.folder);
         run.stop();
     }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rule that a node starts again after a kill or a power loss. */
 public final class FailedStartRule {
@@ -39,8 +41,11 @@ public final class FailedStartRule {
                         .distinct()
                         .toList());
         Failure first = failures.get(0);
+        String said = Stream.concat(firstError(first).stream(), complaint(first).stream())
+                .distinct()
+                .collect(Collectors.joining("; then: "));
         Witness witness = Witness.of(names.in(first.node() + " cannot start after " + first.after())
-                + complaint(first).map(line -> "; its log says: " + line).orElse(""));
+                + (said.isEmpty() ? "" : "; its log says: " + said));
         List<Result> results = new ArrayList<>();
         results.add(new Result.Check(new Finding(NAME, Verdict.invalid(witness), details), Cause.CANNOT_START));
         results.add(new Result.Remark(first.how()));
@@ -60,7 +65,11 @@ public final class FailedStartRule {
 
     /** The innermost cause of an exception says more than the line about the exit that follows it. */
     private static Optional<String> complaint(Failure failure) {
-        return last(failure, CAUSE).or(() -> last(failure, COMPLAINT));
+        return last(failure, CAUSE).or(() -> last(failure, COMPLAINT)).or(() -> firstError(failure));
+    }
+
+    private static Optional<String> firstError(Failure failure) {
+        return Optional.ofNullable(failure.firstError()).map(line -> Excerpts.line(line.strip()));
     }
 
     private static Optional<String> last(Failure failure, Pattern pattern) {

@@ -10,6 +10,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.docker.Neighbour;
 import dev.faultline.harness.image.Check;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.HasLeader;
@@ -120,7 +121,7 @@ final class StackReport {
 
     private void inspect(Cluster cluster, Node node, Row row) throws Exception {
         Guests guests = Guests.of(cluster);
-        row.log = NodeLogs.last(system, cluster, node, Excerpts.LOG_LINES);
+        row.log = LogText.summary(NodeLogs.last(system, cluster, node, LogText.LINES_SEARCHED), Excerpts.LOG_LINES);
         if (guests.running(node).isEmpty()) {
             row.add(false, guests.ended(node) ? "started, but has exited" : "not started");
             return;

@@ -1,6 +1,8 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.internal.LineSplitter;
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
@@ -21,7 +23,7 @@ final class ContainerLog implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String container;
-    private final Deque<String> lines = new ArrayDeque<>();
+    private final Deque<StampedLine> lines = new ArrayDeque<>();
     private final List<Consumer<String>> followers = new CopyOnWriteArrayList<>();
     private final Map<String, LogWatch> watches = new ConcurrentHashMap<>();
 
@@ -38,30 +40,34 @@ final class ContainerLog implements AutoCloseable {
     void record(Pod pod, boolean fromStart) {
         PodWatch.runningId(pod, container)
                 .ifPresent(running -> watches.computeIfAbsent(running, id -> {
-                    var log = client.pods().withName(PodWatch.name(pod)).inContainer(container);
+                    var log = client.pods()
+                            .withName(PodWatch.name(pod))
+                            .inContainer(container)
+                            .usingTimestamps();
                     return (fromStart ? log : log.tailingLines(0))
                             .withReadyWaitTimeout(0)
                             .watchLog(new LineSplitter(this::add));
                 }));
     }
 
-    private void add(String line) {
+    private void add(String stamped) {
+        StampedLine line = StampedLine.of(stamped);
         synchronized (lines) {
             if (lines.size() == LINES_MAX) {
                 lines.removeFirst();
             }
             lines.addLast(line);
         }
-        followers.forEach(follower -> follower.accept(line));
+        followers.forEach(follower -> follower.accept(line.text()));
     }
 
     void copy(int count, OutputStream to) throws IOException {
-        List<String> last;
+        List<StampedLine> last;
         synchronized (lines) {
             last = lines.stream().skip(Math.max(0, lines.size() - count)).toList();
         }
-        for (String line : last) {
-            to.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        for (StampedLine line : last) {
+            TimedLog.writeLine(to, new StampedLine(line.time(), line.text() + "\n"), StandardCharsets.UTF_8);
         }
     }
 

@@ -3,6 +3,9 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.OwnPods;
@@ -17,6 +20,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,8 +140,12 @@ final class Diagnostics {
         stuck.ifPresent(pod -> statuses(pod)
                 .filter(status -> !Boolean.TRUE.equals(status.getReady()))
                 .limit(2)
-                .forEach(status -> log(pod, status.getName(), false, Excerpts.LOG_LINES)
-                        .lines()
+                .forEach(status -> LogText.summary(
+                                log(pod, status.getName(), false)
+                                        .lines()
+                                        .map(line -> StampedLine.of(line).text())
+                                        .toList(),
+                                Excerpts.LOG_LINES)
                         .forEach(line -> lines.add("  " + status.getName() + ": " + line))));
         return lines;
     }
@@ -185,14 +193,15 @@ final class Diagnostics {
                 + String.valueOf(event.getMessage()).strip().replaceAll("\\s+", " ");
     }
 
-    /** Empty if the container has not started. An attached pod's log from before the run is left out. */
-    private String log(Pod pod, String container, boolean previous, int lines) {
+    /** The log with timestamps; empty if the container has not started. An attached pod's log from before the run is left out. */
+    private String log(Pod pod, String container, boolean previous) {
         long seconds = 1 + Duration.ofNanos(namespace.clock().nanos() - began).toSeconds();
         try {
             return Objects.requireNonNullElse(
                     Api.withoutRetries(namespace.client())
-                            .raw(Api.path(pod) + "/log?container=" + container + "&previous=" + previous + "&tailLines="
-                                    + lines + (namespace.attached() ? "&sinceSeconds=" + seconds : "")),
+                            .raw(Api.path(pod) + "/log?container=" + container + "&previous=" + previous
+                                    + "&timestamps=true&tailLines=" + LINES_STORED
+                                    + (namespace.attached() ? "&sinceSeconds=" + seconds : "")),
                     "");
         } catch (KubernetesClientException e) {
             LOG.debug("{} of {} has no log", container, PodWatch.name(pod), e);
@@ -240,13 +249,21 @@ final class Diagnostics {
                             .filter(status -> !elsewhere.test(pod, status.getName()))
                             .forEach(status -> {
                                 String name = PodWatch.name(pod) + "/" + status.getName();
-                                write(name + ".log", log(pod, status.getName(), false, LINES_STORED));
+                                write(name + ".log", log(pod, status.getName(), false));
                                 if (status.getRestartCount() > 0) {
-                                    write(name + ".previous.log", log(pod, status.getName(), true, LINES_STORED));
+                                    write(name + ".previous.log", log(pod, status.getName(), true));
                                 }
                             }));
         } catch (RuntimeException e) {
             LOG.warn("the events and logs of the namespace could not be stored", e);
+        }
+    }
+
+    private static void writeLog(Path file, String stamped) throws IOException {
+        try (TimedLog log = new TimedLog(file, Secrets.mask(Files.newOutputStream(file)))) {
+            for (String line : stamped.split("(?<=\n)", 0)) {
+                TimedLog.writeLine(log, StampedLine.of(line), StandardCharsets.UTF_8);
+            }
         }
     }
 
@@ -256,7 +273,11 @@ final class Diagnostics {
                 .ifPresent(file -> {
                     try {
                         Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                        Files.writeString(file, Secrets.mask(text));
+                        if (name.endsWith(".log")) {
+                            writeLog(file, text);
+                        } else {
+                            Files.writeString(file, Secrets.mask(text));
+                        }
                     } catch (IOException e) {
                         throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
                     }

@@ -1,0 +1,54 @@
+package dev.faultline.harness.report.stored;
+
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord.Cited;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.ReplyLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * An operation that the first violation cites.
+ *
+ * @param sent its identifiers, which are empty unless the HTTP client sent it
+ * @param lines the log lines that name its identifiers, its key or its value, the most relevant first
+ */
+public record CitedRequest(Call call, ReplyLog.Entry sent, List<LogLine> lines) {
+    private static final int REQUESTS_MAX = 40;
+
+    /** The cited operations, still without log lines. */
+    static List<CitedRequest> of(RunData run, RunFolder folder) {
+        if (run.verdict().violations().isEmpty()) {
+            return List.of();
+        }
+        Violation first = run.verdict().violations().get(0);
+        List<Long> indexes =
+                new ArrayList<>(first.cited().stream().map(Cited::invocation).toList());
+        // The page shows the last steps of a long counterexample.
+        first.core().stream()
+                .sorted()
+                .skip(Math.max(0, first.core().size() - REQUESTS_MAX + 1))
+                .forEach(indexes::add);
+        ViolatingCalls.calls(run).stream()
+                .map(run.calls()::at)
+                .filter(call -> call.index() == first.culprit() || call.completion() == first.culprit())
+                .forEach(call -> indexes.add(call.index()));
+        List<Call> calls = indexes.stream()
+                .distinct()
+                .limit(REQUESTS_MAX)
+                .flatMap(index -> Stream.ofNullable(run.calls().invokedAtIndex(index)))
+                .toList();
+        Map<Call, ReplyLog.Entry> sent =
+                ReplyLog.read(folder, calls, call -> ReplyLog.key(Integer.toString(call.process()), call.invokedAt()));
+        return calls.stream()
+                .map(call -> new CitedRequest(call, sent.getOrDefault(call, new ReplyLog.Entry("", "", "")), List.of()))
+                .toList();
+    }
+
+    /** When the operation completed; for one that never did, when it began. */
+    public long end() {
+        return call.completedAt() == Call.NEVER ? call.invokedAt() : call.completedAt();
+    }
+}
