@@ -207,7 +207,7 @@ if (logs.length) {
     for (const b of nodes) b.setAttribute('aria-pressed', b.dataset.node === node);
     const shown = logs.filter(row => !row.hidden);
     $('#logs output').textContent = shown.filter(row => row.dataset.n).length + ' shown';
-    const first = ['.cited.unsure', '.cited', '.x'].map(s => shown.find(row => row.matches(s) && listed(row))).find(Boolean);
+    const first = ['.cited.unsure', '.cited', '.x', '.unsure'].map(s => shown.find(row => row.matches(s) && listed(row))).find(Boolean);
     box.scrollTop = first ? first.offsetTop - 80 : 0;
   };
   choice.onchange = filter;

@@ -197,7 +197,8 @@ public final class Revival {
             String setting =
                     field.system().origin().isPresent() ? " (x-faultline.restarts-within sets this limit)" : "";
             throw new IllegalStateException(subject + " but does not answer within " + Excerpts.seconds(limit) + setting
-                    + field.system().failedProbe(node).map(why -> ": " + why).orElse(""));
+                    + field.system().failedProbe(node).map(why -> ": " + why).orElse("")
+                    + (NodeLogs.hasEnded(field.system(), field.cluster(), node) ? lastLine(node) : ""));
         }
     }
 
@@ -209,7 +210,9 @@ public final class Revival {
     private String lastLine(Node node) {
         List<String> lines = LogText.lastMessages(
                 NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED), Excerpts.LOG_LINES);
-        return LogText.firstError(lines)
+        return lines.stream()
+                .filter(LogText::isError)
+                .reduce((first, last) -> last)
                 .map(line -> "; its log says: " + Excerpts.line(line))
                 .or(() -> lines.stream()
                         .reduce((first, last) -> last)
