@@ -12,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,11 +44,13 @@ public final class LogCheck {
         Predicate<Window> everywhere = fault -> oldRules || !fault.includes("disk");
         LogPatterns base = oldRules ? LogPatterns.DEFAULT : WITH_SANITIZERS;
         LogPatterns common = ofSystem.apply(patterns(base, faults, everywhere));
-        Map<String, List<String>> logs = new TreeMap<>();
+        Map<String, Iterable<String>> logs = new TreeMap<>();
+        List<Stream<String>> opened = new ArrayList<>();
         try {
             for (Path file : files(folder.logs())) {
                 // ISO 8859-1 decodes any byte, and a log may contain binary data.
-                List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+                Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1);
+                opened.add(lines);
                 Path name = folder.logs().relativize(file);
                 Predicate<Window> onlyHere = everywhere
                         .negate()
@@ -54,16 +58,18 @@ public final class LogCheck {
                 if (faults.faults().stream().anyMatch(onlyHere)) {
                     LogPatterns own = ofSystem.apply(patterns(base, faults, everywhere.or(onlyHere)));
                     // Blank lines keep the numbers of the others.
-                    lines = lines.stream()
-                            .map(line -> own.alarms(line) ? line : "")
-                            .toList();
+                    lines = lines.map(line -> own.alarms(line) ? line : "");
                 }
-                logs.put(name.toString(), lines);
+                // Logs can be larger than the heap, and the search reads each once.
+                Iterator<String> once = lines.iterator();
+                logs.put(name.toString(), () -> once);
             }
+            return common.find(logs);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the logs in " + folder.logs() + ": " + e.getMessage(), e);
+        } finally {
+            opened.forEach(Stream::close);
         }
-        return common.find(logs);
     }
 
     private static LogPatterns patterns(LogPatterns base, FaultsRecord faults, Predicate<Window> applies) {
