@@ -14,8 +14,10 @@ import dev.faultline.harness.report.stored.RunData;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Shows the chosen log lines, merged by time, with filters and links to the files. Each row lists in {@code data-in} the
@@ -39,15 +41,16 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
             html.leaf("p", introduction(lines));
             filters(html, lines);
             html.open("div", "class", "log", "tabindex", "0", "role", "group", "aria-label", "Log lines");
+            Set<String> warned = new HashSet<>();
             long split = violation.orElse(Long.MAX_VALUE);
-            lines.stream().filter(line -> line.at() <= split).forEach(line -> row(html, line));
+            lines.stream().filter(line -> line.at() <= split).forEach(line -> row(html, line, warned));
             violation.ifPresent(
                     at -> html.open("div", "class", "x", "data-t", TimeAxis.seconds(at), "data-in", "notable")
                             .leaf("span", Figures.moment(at))
                             .leaf("span", "✕")
                             .leaf("span", "The violation")
                             .close());
-            lines.stream().filter(line -> line.at() > split).forEach(line -> row(html, line));
+            lines.stream().filter(line -> line.at() > split).forEach(line -> row(html, line, warned));
             html.close();
         }
         files(html);
@@ -60,7 +63,7 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
                 .sum();
         return "This page holds " + Figures.ratio(shown, run.excerpt().total())
                 + " lines, and the search covers only those."
-                + " Notable lines are errors, warnings, lines that name a cited value or request, and new lines, which"
+                + " Notable lines are errors, the first of each warning, lines that name a cited value or request, and new lines, which"
                 + " differ from all earlier ones in more than numbers."
                 + (lines.stream().anyMatch(line -> line.is(Mark.ESTIMATED) && line.at() != LogLine.NO_TIME)
                         ? " A time with ≈ comes from an earlier line, or from a clock that a fault changed."
@@ -106,13 +109,16 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
                 TimeAxis.seconds(to));
     }
 
-    private void row(Html html, LogLine line) {
+    /** @param warned the warnings so far, without their numbers; a repeated one is not notable */
+    private void row(Html html, LogLine line, Set<String> warned) {
         List<String> filters = new ArrayList<>();
         run.excerpt().requests().stream()
                 .filter(request -> request.lines().contains(line))
                 .forEach(request -> filters.add("op" + request.call().index()));
         boolean cited = !filters.isEmpty() || line.is(Mark.QUOTED);
-        if (cited || line.is(Mark.NEW) || line.level() != Level.INFO) {
+        boolean warns = line.level() == Level.WARNING
+                && warned.add(line.source() + line.text().replaceAll("\\d\\w*", ""));
+        if (cited || warns || line.is(Mark.NEW) || line.level() == Level.ERROR) {
             filters.add(line.level() == Level.ERROR ? "notable errors" : "notable");
         }
         boolean timed = line.at() != LogLine.NO_TIME;

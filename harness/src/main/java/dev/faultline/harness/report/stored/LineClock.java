@@ -86,7 +86,8 @@ final class LineClock {
     private void moveTo(long written) {
         boolean skewed = !skews.isEmpty();
         if (written <= end + (skewed ? 5 * SECOND : AFTER_END) && (written >= 0 || written >= at - SECOND)) {
-            at = written;
+            // A timestamp in whole seconds must not put a line before those that precede it.
+            at = written < at - SECOND ? written : Math.max(at, written);
             estimated = skewed;
         } else {
             skews.stream()

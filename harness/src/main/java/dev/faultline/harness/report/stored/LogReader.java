@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Streams one log, joins each line with its stack trace, and offers these entries to a {@link LogSelection}. */
 final class LogReader {
-    /** This holds several times the 1,024 frames that a JVM prints. The rest of a longer trace becomes another entry. */
+    /** This holds the 1,024 frames that a JVM prints. The rest of a longer trace becomes another entry. */
     static final int ENTRY_CHARS = 256 << 10;
 
     private static final int KINDS_MAX = 100_000;
@@ -126,7 +126,7 @@ final class LogReader {
             entry.append(line, frame);
         } else {
             offer();
-            entry = new Entry(line, at);
+            entry = new Entry(line, recorded != null || clock.isEstimated() ? line : clock.withoutTime(line), at);
         }
         String stripped = line.stripLeading();
         for (String quote : quotes) {
@@ -180,9 +180,9 @@ final class LogReader {
         /** An exception belongs to the message before it, and Python names it after the frames. */
         private boolean awaitsException;
 
-        Entry(String line, long at) {
+        Entry(String line, String shown, long at) {
             this.at = at;
-            text = new StringBuilder(clock.isEstimated() ? line : clock.withoutTime(line));
+            text = new StringBuilder(shown);
             words = LogText.words(line);
             level = LogText.level(words);
             awaitsException = level != Level.INFO

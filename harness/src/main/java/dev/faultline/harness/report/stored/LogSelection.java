@@ -6,8 +6,10 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.store.RoleChange;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ final class LogSelection {
     private static final int PAGE_BYTES = 4_000_000;
     private static final int ROW_BYTES = 400;
     private static final int MOMENTS_MAX = 160;
+    private static final int CONTEXT_LINES = 20;
     private static final int VALUE_WORDS_MAX = 6;
 
     /** A line may reach the container runtime a little after the reply has reached the client. */
@@ -41,6 +44,8 @@ final class LogSelection {
     private final List<Wanted> requests = new ArrayList<>();
     private final Map<String, List<Wanted>> byWord = new HashMap<>();
     private final Quota quoted = new Quota(50);
+    private final Deque<LogLine> recent = new ArrayDeque<>();
+    private final Quota beforeQuoted = new Quota(5 * CONTEXT_LINES);
     private final Quota errors = new Quota(300);
     private final Quota fresh = new Quota(300);
     private final Quota rest;
@@ -93,6 +98,14 @@ final class LogSelection {
         long mildness = Level.ERROR.ordinal() - (long) line.level().ordinal();
         if (line.is(Mark.QUOTED)) {
             quoted.offer(line, kind, 0, order);
+            while (!recent.isEmpty()) {
+                long earlier = order - recent.size();
+                beforeQuoted.offer(recent.removeFirst(), earlier, at, earlier);
+            }
+        }
+        recent.addLast(line);
+        if (recent.size() > CONTEXT_LINES) {
+            recent.removeFirst();
         }
         if (line.level() != Level.INFO) {
             errors.offer(line, kind, mildness * RANK + distance, order);
@@ -136,7 +149,7 @@ final class LogSelection {
     RunData.Excerpt excerpt(long total, List<RunData.StoredFile> files) {
         List<Quota> quotas = new ArrayList<>(List.of(quoted));
         requests.forEach(wanted -> quotas.add(wanted.lines()));
-        quotas.addAll(List.of(errors, fresh));
+        quotas.addAll(List.of(errors, beforeQuoted, fresh));
         quotas.addAll(moments.values());
         quotas.add(rest);
         Set<LogLine> chosen = new HashSet<>();

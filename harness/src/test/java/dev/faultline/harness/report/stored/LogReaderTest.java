@@ -114,7 +114,7 @@ class LogReaderTest {
         RunFolder latest = new RunFolder(Files.createSymbolicLink(results.resolve("latest"), run.path()));
         assertThat(RunReader.read(latest).excerpt().lines())
                 .extracting(LogLine::text)
-                .containsExactly("\ufffd", "b", "c");
+                .containsExactly("\ufffd", "00:00:05 b", "c");
     }
 
     @ParameterizedTest
@@ -163,6 +163,14 @@ class LogReaderTest {
                 .filteredOn(line -> line.is(Mark.NEW))
                 .extracting(LogLine::text)
                 .containsExactly("INFO compacting");
+    }
+
+    @Test
+    void the_lines_before_a_quoted_one_are_kept_in_their_order() throws IOException {
+        verdict(List.of(new Found("logs", "invalid", "panic", Map.of("messages", List.of("panic: lost")))), List.of());
+        RunData.Excerpt excerpt =
+                read("23:59:50.5 step 1", "23:59:50 step 2", "panic: lost", "00:00:05 step 3\n".repeat(2_000));
+        assertThat(excerpt.lines()).extracting(LogLine::text).startsWith("step 1", "step 2", "panic: lost");
     }
 
     @Test
