@@ -108,7 +108,7 @@ final class ValueLane {
         if (fixed) {
             return "must be " + value;
         }
-        return culprit.reads() ? "cannot be " + Shown.cut(culprit.value(), 16) : value + " in one order";
+        return culprit.reads() ? "not " + Shown.cut(culprit.value(), 16) : value;
     }
 
     private static void add(List<Segment> segments, String text, long from, long to, boolean certain) {

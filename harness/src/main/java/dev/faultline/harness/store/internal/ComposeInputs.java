@@ -25,8 +25,8 @@ public record ComposeInputs(
     private static final String FILE = "inputs.json";
 
     public ComposeInputs {
-        Objects.requireNonNull(directory, "directory");
-        Objects.requireNonNull(compose, "compose");
+        Objects.requireNonNull(directory, "the field directory is missing");
+        Objects.requireNonNull(compose, "the field compose is missing");
         secrets = List.copyOf(secrets);
         paths = List.copyOf(paths);
         sources = List.copyOf(sources);

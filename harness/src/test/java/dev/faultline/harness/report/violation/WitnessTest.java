@@ -54,7 +54,7 @@ class WitnessTest {
         KeyLanes lanes = new KeyLanes(List.of(), List.of(), 4, 0, 100 * MS);
         assertThat(new ValueLane(witness, lanes).segments())
                 .last()
-                .isEqualTo(new ValueLane.Segment("cannot be 1", 35 * MS, 50 * MS, true));
+                .isEqualTo(new ValueLane.Segment("not 1", 35 * MS, 50 * MS, true));
     }
 
     @Test
