@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 public final class Symptoms {
     private static final int CHARS_MAX = 120;
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
+    private static final Pattern NAMED_CHECK = Pattern.compile("the check (\".*?\") (?:never|was never|gave no) ");
     private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
 
     /** The details of a finding that count anomalies. Its other numbers are only statistics. */
@@ -49,11 +51,17 @@ public final class Symptoms {
         List<String> named = verdict.verdict().equals("invalid")
                 ? of(verdict)
                 : verdict.causes().stream()
-                        .map(VerdictRecord.Reason::code)
+                        .map(Symptoms::ofCause)
                         .filter(code -> !code.equals("cpu-starved"))
                         .distinct()
                         .toList();
         return named.isEmpty() ? List.of(folded(verdict.sentence())) : named;
+    }
+
+    /** Each undecided check has its own symptom, so that a known one cannot hide another. */
+    private static String ofCause(VerdictRecord.Reason cause) {
+        Matcher check = NAMED_CHECK.matcher(cause.sentence());
+        return cause.code() + (check.lookingAt() ? ": " + check.group(1) : "");
     }
 
     /** The kinds of anomaly that one checker has found, in alphabetical order. */

@@ -14,6 +14,7 @@ import dev.faultline.harness.store.internal.OwnLoadRecord.Ending;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Load;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Run;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import dev.faultline.harness.store.internal.Symptoms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,6 +69,20 @@ class CheckRulesTest {
                 .file(folder -> CheckRecord.append(folder, alone ? List.of() : List.of(silent)));
 
         assertThat(Results.lacksOnlySometimes(run.verdict(directory))).isEqualTo(excused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALWAYS, LOAD FALSE 7, checks",
+        "ALWAYS, LOAD TRUE 19, check-unanswered",
+        "ALWAYS, REPORTED REQUIRED 0, check-unanswered",
+        "SOMETIMES, FINAL FALSE 21, check-never-held"
+    })
+    void the_symptom_names_the_check(When when, String results, String kind) throws IOException {
+        assertThat(Symptoms.orCauses(withCheck(when, results).verdict(directory)))
+                .singleElement()
+                .asString()
+                .matches(kind + ": \".+\"");
     }
 
     @Test

@@ -65,6 +65,6 @@ public final class TestName {
         return Stream.concat(byName, Secret.in(word).stream().map(Secret.Found::start))
                 .min(Integer::compare)
                 .map(start -> word.substring(0, start) + Secrets.MASK)
-                .orElse(word);
+                .orElseGet(() -> Secrets.mask(word));
     }
 }

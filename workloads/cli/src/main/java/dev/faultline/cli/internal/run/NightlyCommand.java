@@ -151,7 +151,8 @@ public final class NightlyCommand implements Callable<Integer> {
         List<Entry> ordered = entries.stream()
                 .sorted(Comparator.comparing(Entry::name, files.priority()))
                 .toList();
-        console.line("Faultline nightly · seed " + first.value() + " · " + entries.size() + " tests · " + budget);
+        console.line("Faultline nightly · seed " + first.value() + " · " + entries.size()
+                + (entries.size() == 1 ? " test · " : " tests · ") + budget);
         // An interruption is treated like the end of the budget, so the results so far are stored.
         return machines.sweep(
                 SweepWorker.class,
