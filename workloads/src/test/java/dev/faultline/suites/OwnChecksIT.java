@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.faultline.cli.Terminal;
 import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.CheckRecord;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The checkout service of the tutorial, under its own load and checks. */
 @ExtendWith(Containers.class)
-@Isolated("pytest must start again within a fault")
+@Isolated("the load must pass whenever no fault is active")
 @Tag("slow")
 class OwnChecksIT {
     private static final Path EXAMPLE = Path.of("../docs/examples/checkout").toAbsolutePath();
@@ -119,12 +120,24 @@ class OwnChecksIT {
                     shoppers: {run: "python3 -m pytest; tail -f /dev/null"}
                   checks:
                     the load is gone: {in: tests, run: "! grep -sx tail /proc/*/comm"}
-                """, PAUSE, "--first-fault=5s");
+                """, PAUSE, "--first-fault=5s", SHORT_WAITS);
 
         assertThat(run.verdict().causes())
                 .extracting(VerdictRecord.Reason::code)
                 .contains("load-missed-fault")
                 .doesNotContain("check-unanswered", "load-failed");
+    }
+
+    @Test
+    void a_fault_waits_for_a_load_that_is_slow_to_start_again() throws IOException, InterruptedException {
+        Harness run = run(0, """
+                x-faultline:
+                  load:
+                    shoppers: {run: "python3 -m pytest; if mkdir once; then sleep 15; fi"}
+                """, PAUSE, "--first-fault=5s");
+
+        assertThat(run.verdict().sentence()).contains("your load prolonged F1");
+        assertThat(ChaosRun.read(run.folder().path()).metrics().availability()).isNull();
     }
 
     @Test

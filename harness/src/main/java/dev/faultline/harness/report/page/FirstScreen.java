@@ -155,11 +155,13 @@ final class FirstScreen {
         }
     }
 
-    private static String awaited(LoadRecord.Wait wait) {
+    private String awaited(LoadRecord.Wait wait) {
         if (wait.fault() == null) {
             return "a steady state at the start";
         }
-        return (wait.before() ? "service before " : "a failover during ") + wait.fault();
+        String during =
+                run.observed().ownLoad().loads().isEmpty() ? "a failover during " : "a failover or your load during ";
+        return (wait.before() ? "service before " : during) + wait.fault();
     }
 
     private static void fact(Html html, String name, String value, String cssClass) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,9 @@ public final class EvidenceWaits {
     private boolean loadEnded;
     private boolean gaveUp;
     private long overtime;
+
+    /** Whether the user's own load has yet to meet a fault that took effect at this time. */
+    LongPredicate awaitsOwnLoad = since -> false;
 
     /**
      * What a run waits for.
@@ -192,6 +196,15 @@ public final class EvidenceWaits {
             if (outcome != Failover.UNTESTED || needsWrite()) {
                 failovers.put(window.planned.name(), outcome);
             }
+        }
+        Long injected = window.injectEnd;
+        if (injected != null
+                && window.error == null
+                && !loadEnded
+                && prolongs(window)
+                && awaitsOwnLoad.test(injected)) {
+            clock.stop(now);
+            return false;
         }
         window.prolonged = waited;
         resume(now, window.planned.name(), false);

@@ -64,6 +64,7 @@ public final class FaultProcess {
     private final PlanClock planClock = new PlanClock();
     private @Nullable EvidenceWaits waits;
     private volatile boolean ending;
+    private LongPredicate awaitsOwnLoad = since -> false;
     private Runnable afterRecovery = () -> {};
 
     /** Whether a gradual fault was active when the present step began. */
@@ -128,6 +129,7 @@ public final class FaultProcess {
     /** Makes the {@link #operations} wait for evidence from the clients. */
     public EvidenceWaits waitFor(LoadWatch load, EvidenceWaits.Rules rules) {
         waits = new EvidenceWaits(load, rules, planClock, active, records, triggers::postpone);
+        waits.awaitsOwnLoad = awaitsOwnLoad;
         return waits;
     }
 
@@ -224,6 +226,11 @@ public final class FaultProcess {
      */
     public void restartsOnlyIf(Predicate<Duration> served) {
         pacer.restartsOnlyIf(served);
+    }
+
+    /** Makes a random fault last while this is true of the time at which it took effect. Call it before {@link #waitFor}. */
+    public void prolongWhile(LongPredicate condition) {
+        awaitsOwnLoad = condition;
     }
 
     /** Sets what the fault thread does between the last wait for recovery and the final operations. */

@@ -30,6 +30,15 @@ public interface Participant {
     /** @param origin the reading of the field's clock at the history's time zero */
     default void loadStarted(Field field, long origin) {}
 
+    /**
+     * Whether a random fault should last longer, because the participant's own load has not met it yet. It must not block.
+     *
+     * @param since when the fault took effect, on the field's clock
+     */
+    default boolean prolongsFault(long since) {
+        return false;
+    }
+
     /** The wait for recovery has ended. The run calls it on the fault thread, and may skip it if it is stopped early. */
     default void beforeFinalReads(boolean recovered) {}
 

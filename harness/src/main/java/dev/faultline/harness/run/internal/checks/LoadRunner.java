@@ -12,10 +12,13 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the user's load commands from before the workload until the system has recovered. */
 final class LoadRunner implements Participant {
@@ -28,6 +31,8 @@ final class LoadRunner implements Participant {
     private final Progress progress;
     private final BooleanSupplier stopped;
     private final List<RepeatedCommand> loads = new ArrayList<>();
+    private @Nullable Clock clock;
+    private boolean fellSilent;
 
     LoadRunner(
             Test test,
@@ -55,6 +60,7 @@ final class LoadRunner implements Participant {
     /** The commands first run alone, so that a check that turns true shows their work and not the workload's. */
     @Override
     public void beforeLoad(Field field) {
+        clock = field.clock();
         if (stopped.getAsBoolean()) {
             return;
         }
@@ -74,6 +80,17 @@ final class LoadRunner implements Participant {
                 "started " + String.join(", ", declared.loads().keySet())
                         + (works ? "" : ", without a visible effect so far"),
                 (field.clock().nanos() - began) / 1_000_000);
+    }
+
+    /** A test suite sends nothing while it starts again, which can take longer than a fault lasts. */
+    @Override
+    public boolean prolongsFault(long since) {
+        if (fellSilent || loads.stream().anyMatch(load -> load.wasActiveSince(since))) {
+            return false;
+        }
+        fellSilent = Objects.requireNonNull(clock).nanos() - since
+                > test.recoveryTime().toNanos();
+        return !fellSilent;
     }
 
     @Override

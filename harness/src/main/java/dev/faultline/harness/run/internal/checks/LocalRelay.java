@@ -94,7 +94,7 @@ final class LocalRelay implements TrafficMeter {
         private final Socket load;
         private final Socket server = new Socket(Proxy.NO_PROXY);
         private final AtomicInteger openDirections = new AtomicInteger(2);
-        private volatile boolean waiting;
+        private volatile boolean waiting = true;
 
         Connection(Socket load) {
             this.load = load;
@@ -103,6 +103,7 @@ final class LocalRelay implements TrafficMeter {
         void open() {
             try {
                 server.connect(node.fromHere(node.clientPort().orElseThrow()));
+                waiting = false;
                 inBackground(() -> copy(server, load, false));
                 copy(load, server, true);
             } catch (IOException e) {

@@ -130,6 +130,10 @@ final class RepeatedCommand {
         }
     }
 
+    boolean wasActiveSince(long nanos) {
+        return hasSent() && traffic.getLast().from() >= nanos;
+    }
+
     boolean hasSent() {
         return !traffic.isEmpty();
     }

@@ -97,7 +97,7 @@ public final class LoadStage {
                 run.folder,
                 scheduler.origin(),
                 TimingOptions.pace(test.settings(), test.system(), test.shape().nodes()));
-        connect(faults);
+        connect(faults, scheduler.origin());
         LoadEnd end = new LoadEnd(test, cluster, faults, run.progress, driver != null);
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         Closing closing = () -> participants.forEach(Participant::closeLoad);
@@ -145,7 +145,8 @@ public final class LoadStage {
         }
     }
 
-    private void connect(FaultProcess faults) {
+    private void connect(FaultProcess faults, long origin) {
+        faults.prolongWhile(since -> participants.stream().anyMatch(each -> each.prolongsFault(origin + since)));
         run.delay = faults.planClock()::delay;
         run.earlyIncidents.forEach(faults::addIncident);
         faults.afterRecovery(() -> participants.forEach(each -> each.beforeFinalReads(faults.isRecovered())));

@@ -49,8 +49,7 @@ final class CoverageGaps {
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
     static List<Result> availability(StoredRun run) {
         if (run.ownLoad().withoutClient()) {
-            return gap(
-                    "whether requests succeed during and after faults (add a client; the figures describe only the port)");
+            return gap("availability during and after faults (declare a client)");
         }
         if (run.test().objectives().stream()
                 .anyMatch(text -> boundsOutages(text) && !Objective.parse(text).isInverted())) {

@@ -58,7 +58,12 @@ final class FailoverRules {
 
     static List<Result> longestWaits(StoredRun run) {
         return Stream.concat(
-                        longestWait(run, false, "a failover prolonged "),
+                        longestWait(
+                                run,
+                                false,
+                                run.ownLoad().loads().isEmpty()
+                                        ? "a failover prolonged "
+                                        : "a failover or your load prolonged "),
                         longestWait(run, true, "a recovery postponed "))
                 .toList();
     }

@@ -229,6 +229,10 @@ public final class StoredRun {
 
     /** The content of {@code metrics.json}. */
     public MetricsRecord metrics() {
+        if (ownLoad.withoutClient()) {
+            // An open port shows no availability, so its figures must not reach a baseline or a CI server.
+            return MetricsRecord.none();
+        }
         return measured().metrics().with(measured().objectives().outcomes());
     }
 
