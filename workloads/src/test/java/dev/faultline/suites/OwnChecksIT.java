@@ -103,7 +103,7 @@ class OwnChecksIT {
                   client:
                     set: {add: 'POST /orders {"id": {value}}', read: GET /orders}
                   load:
-                    shoppers: {run: "FAULTLINE_URL=$$FAULTLINE_URL/wrong python3 -m pytest --tb=no; true"}
+                    shoppers: {in: tests, run: "FAULTLINE_URL=$$FAULTLINE_URL/wrong python3 -m pytest --tb=no; true"}
                 """, PAUSE, SHORT_WAITS, "--rate=10");
 
         assertThat(run.verdict().causes())
@@ -117,9 +117,9 @@ class OwnChecksIT {
         Harness run = run(2, """
                 x-faultline:
                   load:
-                    shoppers: {run: "python3 -m pytest; tail -f /dev/null"}
+                    shoppers: {in: tests, run: "python3 -m pytest; tail -f /dev/null"}
                   checks:
-                    the load is gone: {in: tests, run: "! grep -sx tail /proc/*/comm"}
+                    the load is gone: {in: tests, run: "! cat /proc/*/cmdline 2>&1 | grep -zx ta.l"}
                 """, PAUSE, "--first-fault=5s", SHORT_WAITS);
 
         assertThat(run.verdict().causes())
@@ -133,7 +133,7 @@ class OwnChecksIT {
         Harness run = run(0, """
                 x-faultline:
                   load:
-                    shoppers: {run: "python3 -m pytest; if mkdir once; then sleep 15; fi"}
+                    shoppers: {in: tests, run: "python3 -m pytest; if mkdir once; then sleep 15; fi"}
                 """, PAUSE, "--first-fault=5s");
 
         assertThat(run.verdict().sentence()).contains("your load prolonged F1");
@@ -145,7 +145,7 @@ class OwnChecksIT {
         Harness run = run(254, """
                 x-faultline:
                   checks:
-                    no double charge: {run: "sqlite3 db 'select 1 from chargez' | head"}
+                    no double charge: {in: payments, expect: no-output, run: "sqlite3 db 'select 1 from chargez' | head"}
                 """, PAUSE, SHORT_WAITS);
 
         assertThat(run.output()).contains("\"no double charge\" cannot run", "no such table: chargez");

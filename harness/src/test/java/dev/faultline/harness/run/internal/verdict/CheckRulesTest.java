@@ -91,6 +91,13 @@ class CheckRulesTest {
                 .matches("the check \"stock\" was false at 8.* s, following F1 \\(.*\\): row 1 / row 2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"FINAL FALSE 21, checks", "FINAL NO_ANSWER 21, check-unanswered"})
+    void the_symptom_names_the_check(String result, String kind) throws IOException {
+        assertThat(Symptoms.orCauses(withCheck(When.ALWAYS, result).verdict(directory)))
+                .containsExactly(kind + ": \"stock\"");
+    }
+
     @Test
     void a_system_that_did_not_recover_is_not_accused_by_a_failing_command() throws IOException {
         FaultsRecord down = new FaultsRecord(List.of(), new FaultsRecord.Recovery(0, null, "ready", "down"), List.of());
