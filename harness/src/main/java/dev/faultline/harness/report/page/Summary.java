@@ -140,6 +140,7 @@ final class Summary {
             case "access" -> "a node did not follow a change of a user's permissions";
             case "readable" -> "clients read corrupt data";
             case "backup" -> "the backup did not restore the data correctly";
+            case "checks" -> "one of your own checks was false";
             case "logs" -> "a node logged a serious error";
             case "overload" -> "the system stayed overloaded after the load was back to normal";
             case "objectives" -> "the system missed an objective that was set for it";

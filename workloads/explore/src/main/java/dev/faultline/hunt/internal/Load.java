@@ -4,6 +4,7 @@ import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.Scope.Check;
 import java.time.Duration;
@@ -43,7 +44,11 @@ record Load(String workload, int nodes, int clients, int rate, int timeoutSecond
         Map<String, String> options = new TreeMap<>(check.options());
         new TreeMap<>(check.workload().variations(scope.system()))
                 .forEach((name, values) -> options.putIfAbsent(name, dice.oneOf(values)));
-        return new Load(check.name(), nodes, clients, level.rate(), dice.oneOf(List.of(2, 3, 5)), options);
+        // More probes of a port would find nothing, and would only crowd out the user's own load.
+        int rate = scope.system() instanceof HasChecks own && own.lacksClient()
+                ? (int) Math.ceil(scope.system().usualRate().orElse(level.rate()))
+                : level.rate();
+        return new Load(check.name(), nodes, clients, rate, dice.oneOf(List.of(2, 3, 5)), options);
     }
 
     /** A copy of the settings with this load. */

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -231,7 +232,26 @@ public final class StoredRun {
     public MetricsRecord metrics() {
         if (ownLoad.withoutClient()) {
             // An open port shows no availability, so its figures must not reach a baseline or a CI server.
-            return MetricsRecord.none();
+            return new MetricsRecord(
+                    Map.of(),
+                    Map.of(),
+                    MetricsRecord.none().replies(),
+                    List.of(),
+                    null,
+                    List.of(),
+                    null,
+                    List.copyOf(workload.reads()),
+                    List.of(),
+                    List.of(),
+                    null,
+                    null,
+                    null,
+                    List.of(),
+                    List.of(),
+                    null,
+                    null,
+                    null,
+                    List.of());
         }
         return measured().metrics().with(measured().objectives().outcomes());
     }
