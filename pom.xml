@@ -7,7 +7,7 @@
     <groupId>dev.faultline</groupId>
     <artifactId>faultline-bom</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>bom/pom.xml</relativePath>
+    <relativePath>harness/bom/pom.xml</relativePath>
   </parent>
 
   <artifactId>faultline</artifactId>
@@ -16,7 +16,7 @@
   <description>Chaos testing and verification of distributed systems on the JVM.</description>
 
   <modules>
-    <module>bom</module>
+    <module>harness/bom</module>
     <module>checkers</module>
     <module>nodeimage/provision</module>
     <module>nodeimage/reference</module>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ModuleNamesTest {
     @Test
     void the_bom_lists_every_jar_of_ours_and_nothing_else() {
-        String bom = Modules.pom(Modules.TOP.resolve("bom"));
+        String bom = Modules.pom(Modules.TOP.resolve("harness/bom"));
         assertThat(bom).doesNotContain("<parent>");
         assertThat(Pattern.compile("<dependency>\\s*<groupId>(.+)</groupId>\\s*<artifactId>(.+)<")
                         .matcher(bom)

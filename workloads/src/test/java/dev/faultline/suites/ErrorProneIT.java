@@ -23,7 +23,7 @@ class ErrorProneIT {
 
     @Test
     void it_checks_nullness_in_main_sources_and_the_other_rules_also_in_new_tests() throws Exception {
-        for (String file : List.of("pom.xml", "bom/pom.xml", ".mvn/jvm.config", ".ci/error-prone")) {
+        for (String file : List.of("pom.xml", "harness/bom/pom.xml", ".mvn/jvm.config", ".ci/error-prone")) {
             write(file, Files.readString(Path.of("..", file)));
         }
         write(".ci/old-files.txt", "m/src/test/java/p/Old.java\n");

@@ -309,7 +309,7 @@ final class CallRecord {
     /** Whether an update other than a compare-and-set says that it changed the state; null if it only acknowledges. */
     private @Nullable Boolean yesOrNo() {
         if (!DEPEND_ON_PRESENCE.contains(function)) {
-            return isRefused() && !swaps() ? Boolean.FALSE : null;
+            return (isRefused() && !swaps()) ? Boolean.FALSE : null;
         }
         Object result = fields.get(Part.RESULT) == null ? fields.get(Part.FOUND) : fields.get(Part.RESULT);
         return isAnsweredAbsent() ? Boolean.FALSE : CallWords.flag(result);

@@ -49,6 +49,7 @@ public final class LogCheck {
         try {
             for (Path file : files(folder.logs())) {
                 // ISO 8859-1 decodes any byte, and a log may contain binary data.
+                @SuppressWarnings("StreamResourceLeak") // The finally block closes it.
                 Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1);
                 opened.add(lines);
                 Path name = folder.logs().relativize(file);

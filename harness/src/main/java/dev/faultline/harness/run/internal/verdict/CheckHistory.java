@@ -43,7 +43,7 @@ record CheckHistory(String name, When when, List<CheckRecord> records) {
 
     /** Whether a check without a violation has passed. */
     boolean held() {
-        return when == When.SOMETIMES || isReported()
+        return (when == When.SOMETIMES || isReported())
                 ? has(Outcome.TRUE)
                 : last().phase() == Phase.FINAL && last().outcome() == Outcome.TRUE;
     }

@@ -136,7 +136,8 @@ public final class NightlyCommand implements Callable<Integer> {
                 began,
                 time.toSeconds(),
                 entries.stream()
-                        .map(entry -> new Tested(entry.listed().line().text(), entry.runs(), entry.name()))
+                        .map(entry -> new Tested(
+                                /* name= */ entry.listed().line().text(), entry.runs(), /* test= */ entry.name()))
                         .toList(),
                 unfinished);
         NightFiles files = new NightFiles(
