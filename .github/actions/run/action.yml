@@ -29,13 +29,19 @@ outputs:
 runs:
   using: composite
   steps:
+    # A cache key cannot hold a comma, but these names can.
+    - id: key
+      shell: bash
+      env:
+        NAME: ${{ github.workflow }}/${{ github.job }}/${{ inputs.artifact }}
+      run: echo "prefix=faultline-history-$(sha256sum <<<"$NAME" | cut -c1-16)-" >> "$GITHUB_OUTPUT"
     # A cache entry cannot change, so each attempt saves its own, and the prefix restores the newest.
     - id: history
       uses: actions/cache/restore@v5
       with:
         path: ${{ inputs.results }}/test-history.jsonl
-        key: faultline-history/${{ github.job }}/${{ inputs.artifact }}/${{ github.run_id }}-${{ github.run_attempt }}
-        restore-keys: faultline-history/${{ github.job }}/${{ inputs.artifact }}/
+        key: ${{ steps.key.outputs.prefix }}${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: ${{ steps.key.outputs.prefix }}
     # The inputs travel in variables. In the text of a script, a shell would execute them.
     - id: test
       shell: bash
@@ -46,14 +52,14 @@ runs:
         INPUT_SHA256: ${{ inputs.sha256 }}
         INPUT_RESULTS: ${{ inputs.results }}
       run: exec "$GITHUB_ACTION_PATH/run-test"
-    # The step above has no exit code if it refused its inputs.
+    # The step above has no exit code if it refused its inputs. A cancelled job must not make its failures known.
     - if: ${{ !cancelled() && steps.test.outputs.exit-code != '' }}
       uses: actions/cache/save@v5
       with:
         path: ${{ inputs.results }}/test-history.jsonl
         key: ${{ steps.history.outputs.cache-primary-key }}
-    # Packet captures can hold passwords.
-    - if: ${{ !cancelled() && steps.test.outputs.exit-code != '' }}
+    # A job that times out counts as cancelled. Packet captures can hold passwords, and each link would become a copy.
+    - if: ${{ always() && steps.test.outputs.started == 'true' }}
       id: upload
       uses: actions/upload-artifact@v7
       with:
@@ -61,7 +67,10 @@ runs:
         path: |
           ${{ inputs.results }}
           !${{ inputs.results }}/**/captures/**
-    - if: ${{ !cancelled() && steps.upload.outputs.artifact-url != '' }}
+          !${{ inputs.results }}/current/**
+          !${{ inputs.results }}/*/current/**
+          !${{ inputs.results }}/*/latest/**
+    - if: ${{ always() && steps.upload.outputs.artifact-url != '' }}
       shell: bash
       env:
         URL: ${{ steps.upload.outputs.artifact-url }}

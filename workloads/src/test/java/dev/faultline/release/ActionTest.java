@@ -85,7 +85,7 @@ class ActionTest {
 
         run().exitsWith(1);
 
-        assertThat(outputs).hasContent("exit-code=1");
+        assertThat(outputs).hasContent("started=true\nexit-code=1");
         assertThat(summary).content().startsWith("## Faultline run").contains("INVALID");
         assertThat(workspace.resolve("the results/junit.xml")).content().contains("<failure");
         assertThat(workspace.resolve("the results/latest/report.html")).isNotEmptyFile();
@@ -127,7 +127,7 @@ class ActionTest {
                         "$HOME",
                         "*",
                         "p99<1s;");
-        assertThat(outputs).hasContent("exit-code=0");
+        assertThat(outputs).hasContent("started=true\nexit-code=0");
     }
 
     @Test
@@ -206,5 +206,15 @@ class ActionTest {
                 .allSatisfy(input -> assertThat(action)
                         .contains("%s: ${{ inputs.%s }}"
                                 .formatted(input.group(), input.group(1).toLowerCase(Locale.ROOT))));
+    }
+
+    @Test
+    void a_killed_step_has_already_asked_for_the_upload() throws Exception {
+        launcher("sources/faultline", "kill -KILL $PPID");
+
+        run().exitsWith(137);
+        assertThat(outputs).hasContent("started=true");
+        assertThat(Manual.text(Path.of(ACTION, "action.yml")))
+                .contains("always() && steps.test.outputs.started == 'true'");
     }
 }
