@@ -88,19 +88,20 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
                     console.line(
                             line.text() + ": its options for several runs are ignored; each test runs once per turn");
                 }
-                if (command.baseline != null) {
-                    console.line(line.text() + ": its --baseline is ignored; state the bounds with --objective");
-                }
-                Long pinned = command.options.seed;
-                Seed seed = pinned == null ? first : new Seed(pinned);
-                TestOptions.raiseDefaultTimeLimit(List.of(command.options), seed)
+                TestOptions.raiseDefaultTimeLimit(List.of(command.options), seed(command.options, first))
                         .ifPresent(note -> console.line(line.text() + ": " + note));
+                command.applyBaseline().forEach(console::sentence);
+                Long pinned = command.options.seed;
                 List<String> variables = line.variables().entrySet().stream()
                         .map(Object::toString)
                         .sorted()
                         .toList();
                 name = TestName.of(
-                                variables, parsed, command.options.resolve(seed).command())
+                                variables,
+                                parsed,
+                                command.options
+                                        .resolve(seed(command.options, first))
+                                        .command())
                         + (pinned == null ? "" : " --seed " + pinned);
             } catch (CommandLine.ParameterException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(where + e.getMessage(), e);
@@ -119,6 +120,10 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
                     Collections.synchronizedList(new ArrayList<>())));
         }
         return entries;
+    }
+
+    private static Seed seed(TestOptions options, Seed first) {
+        return options.seed == null ? first : options.seed();
     }
 
     List<Listed> listed() {
@@ -181,7 +186,7 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
     /** If the machine does not allow a test's faults, a user's test is rejected and a built-in one is skipped. */
     private boolean canBeHad(TestOptions options, Seed first, String test, String where) {
         try {
-            options.resolve(options.seed == null ? first : options.seed(), options.source()::lacking);
+            options.resolve(seed(options, first), options.source()::lacking);
             return true;
         } catch (IllegalArgumentException e) {
             if (matrix != null) {

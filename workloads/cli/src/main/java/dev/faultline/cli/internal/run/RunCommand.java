@@ -135,7 +135,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Adds the baseline's settings and objectives to the test, and returns the sentences that explain them. */
-    private List<String> applyBaseline() {
+    List<String> applyBaseline() {
         if (baseline == null) {
             if (!tolerances.isEmpty()) {
                 throw new IllegalArgumentException("--tolerance: needs --baseline RUN");

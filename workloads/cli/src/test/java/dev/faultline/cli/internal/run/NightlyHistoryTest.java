@@ -30,14 +30,16 @@ import picocli.CommandLine;
 /** Plays nightly runs of a program whose defect the test chooses for each night. */
 @Tag("regular")
 class NightlyHistoryTest {
-    /** A set on one node. The mode {@code l} loses elements, {@code u} invents one, and {@code r} refuses reads. */
+    /** A set on one node. The mode {@code l} loses elements, {@code u} invents one, {@code r} refuses reads, and {@code s} some writes. */
     private static final String NODE = """
         import json, sys
         elements = [-7] if mode == "u" else []
         for line in sys.stdin:
             event = json.loads(line)
             body, reply = event["body"], None
-            if body.get("f") == "add":
+            if body.get("f") == "add" and mode == "s" and 5 < body["value"] % 100 < 25:
+                reply = {"type": "fail", "error": "busy"}
+            elif body.get("f") == "add":
                 if mode != "l" or body["value"] % 5:
                     elements.append(body["value"])
                 reply = {"type": "ok", "value": body["value"]}
@@ -241,5 +243,23 @@ class NightlyHistoryTest {
         assertThat(String.join("\n", lines))
                 .containsSubsequence(
                         "new failure: ", "were lost", "report.html", "again:", "failed 1 of 1", "1 failed, 1 passed");
+    }
+
+    @Test
+    void a_row_fails_if_it_is_worse_than_its_baseline() throws IOException {
+        String test = test("node", '.');
+        Path earlier = folder.resolve("earlier");
+        assertThat(Terminal.run(("run --results=" + earlier + " --seed 7 " + test).split(" "))
+                        .code())
+                .isZero();
+        List<String> row = List.of(test + " --baseline " + earlier.resolve("latest"));
+        assertThat(night(1, folder, 2, row)).isZero();
+
+        test("node", 's');
+        assertThat(night(2, folder, 2, row)).isOne();
+        assertThat(stored(folder).tests().get(0).runs()).singleElement().satisfies(run -> {
+            assertThat(run.seed()).isEqualTo(7);
+            assertThat(run.sentence()).contains("availability");
+        });
     }
 }
