@@ -53,8 +53,9 @@ final class Caller {
     /** The calling test as {@code Class#method}, or else the method that called {@link Chaos}. */
     static String name() {
         List<StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(all -> all.dropWhile(frame -> Set.of(Caller.class, RecordedResults.class, Chaos.class)
-                                .contains(frame.getDeclaringClass()))
+                .walk(all -> all.dropWhile(
+                                frame -> Set.of(Caller.class, RecordedResults.class, Chaos.class, ChaosContainers.class)
+                                        .contains(frame.getDeclaringClass()))
                         .toList());
         StackFrame caller = frames.stream()
                 .filter(frame -> method(frame).filter(Caller::isTest).isPresent())

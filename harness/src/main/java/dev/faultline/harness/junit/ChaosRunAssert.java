@@ -54,6 +54,7 @@ public final class ChaosRunAssert extends AbstractAssert<ChaosRunAssert, ChaosRu
                     "%s",
                     "expected " + verdict.toUpperCase(Locale.ROOT) + ", but the run is\n" + actual.explained());
         }
+        RecordedResults.verdictAsserted(actual);
         return this;
     }
 

@@ -18,7 +18,7 @@ final class RecordedResults {
 
     private RecordedResults() {}
 
-    /** Records a run that {@link Chaos} started. The caller's assertions are not known, so the verdict decides. */
+    /** Records a run that {@link Chaos} started. The verdict decides, unless the caller asserts it later. */
     static ChaosRun addByVerdict(Path results, Test test, ChaosRun run) {
         String verdict = run.verdict().verdict();
         boolean passed = verdict.equals(Objects.requireNonNullElse(test.expect(), "valid"));
@@ -59,6 +59,10 @@ final class RecordedResults {
                         symptoms,
                         test.seed().value(),
                         run == null ? null : run.folder().path()));
+    }
+
+    static void verdictAsserted(ChaosRun run) {
+        RECORDERS.values().forEach(recorder -> recorder.accept(run.folder()));
     }
 
     private static void add(Path results, String name, Test test, Ending ending) {

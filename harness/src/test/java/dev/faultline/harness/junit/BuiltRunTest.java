@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestTrack;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -48,5 +50,23 @@ class BuiltRunTest {
         assertThatThrownBy(() -> chaos().latency(Duration.ofMillis(20)).run(Runs.provider("memory")))
                 .hasMessageStartingWith("--latency: provider memory cannot set the network latency");
         assertThat(results).isEmptyDirectory();
+    }
+
+    @Test
+    void count_as_failed_in_the_history_until_the_test_asserts_their_verdict() throws Exception {
+        Chaos frozen = chaos().seed(42).option("reads", "frozen");
+        ChaosRun asserted = frozen.run(Runs.provider("memory"));
+        ChaosRun overlooked = frozen.run(Runs.provider("memory"));
+
+        assertThat(asserted).isInvalid().isInvalid();
+        assertThatThrownBy(() -> assertThat(overlooked).isValid()).isInstanceOf(AssertionError.class);
+
+        TestTrack track = TestHistory.read(results).tracks().get(0);
+        assertThat(track.tally()).isEqualTo("failed 1 of 2");
+        assertThat(track.last()
+                        .failures()
+                        .map(failure -> results.resolve(failure.first().folder())))
+                .containsExactly(overlooked.folder().path());
+        assertThat(results.resolve("index.html")).content().contains("Unexpected verdicts: 1<");
     }
 }

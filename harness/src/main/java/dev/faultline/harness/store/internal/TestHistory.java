@@ -84,11 +84,20 @@ public final class TestHistory {
     }
 
     /** Appends results. A lock excludes other threads and processes. A file that outgrows its limit loses its oldest results. */
-    public static synchronized void append(Path results, Collection<TestResult> added) {
+    public static void append(Path results, Collection<TestResult> added) {
+        replace(results, List.of(), added);
+    }
+
+    /** Like {@link #append}, but first removes the lines that have the key of a withdrawn result. */
+    public static synchronized void replace(
+            Path results, Collection<TestResult> withdrawn, Collection<TestResult> added) {
         Path file = file(results);
         try (FileChannel lock = FileChannel.open(
                 results.resolve(".history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // Closing the channel releases it.
+            if (!withdrawn.isEmpty()) {
+                rewrite(results, withdrawn, BYTES_MAX);
+            }
             try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                 out.seek(Math.max(0, out.length() - 1));
                 if (out.length() > 0 && out.read() != '\n') {
@@ -99,20 +108,19 @@ public final class TestHistory {
                 }
             }
             if (Files.size(file) > BYTES_MAX) {
-                Path part = Files.write(
-                        results.resolve(".history.part"), read(results).newest(BYTES_MAX / 2));
-                Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                rewrite(results, List.of(), BYTES_MAX / 2);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private byte[] newest(int bytesMax) throws IOException {
-        List<TestResult> newestFirst = tracks().stream()
+    private static void rewrite(Path results, Collection<TestResult> withdrawn, int bytesMax) throws IOException {
+        List<TestResult> newestFirst = read(results).tracks().stream()
                 .flatMap(track -> track.sessions().stream())
                 .sorted(Comparator.comparing(TestTrack.Session::began).reversed())
                 .flatMap(session -> session.results().stream())
+                .filter(result -> withdrawn.stream().map(TestResult::key).noneMatch(result.key()::equals))
                 .toList();
         ByteArrayOutputStream kept = new ByteArrayOutputStream();
         for (TestResult result : newestFirst) {
@@ -122,7 +130,8 @@ public final class TestHistory {
             }
             kept.write(line);
         }
-        return kept.toByteArray();
+        Path part = Files.write(results.resolve(".history.part"), kept.toByteArray());
+        Files.move(part, file(results), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static byte[] line(TestResult result) throws IOException {

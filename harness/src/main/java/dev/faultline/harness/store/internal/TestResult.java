@@ -68,4 +68,8 @@ public record TestResult(
         return new TestResult(
                 test, source, began, verdict, passed, symptoms, runs + 1, commit, first == null ? run : first);
     }
+
+    public TestResult asPassed() {
+        return new TestResult(test, source, began, verdict, true, symptoms, runs, commit, first);
+    }
 }

@@ -41,6 +41,7 @@ public final class ResultRecorder {
     private final Map<Path, Optional<String>> commits = new HashMap<>();
     private final Map<List<Object>, TestResult> all = new HashMap<>();
     private final Map<List<Object>, TestResult> unwritten = new LinkedHashMap<>();
+    private final Map<Path, TestResult> failedRuns = new LinkedHashMap<>();
 
     /**
      * How one run of a test, or one hunt, ended.
@@ -100,8 +101,37 @@ public final class ResultRecorder {
         }
         TestResult result = new TestResult(
                 test, source, began.toString(), ending.verdict(), ending.passed(), ending.symptoms(), 1, commit, run);
+        if (!ending.passed() && ending.folder() != null) {
+            failedRuns.put(ending.folder(), result);
+        }
+        count(result);
+    }
+
+    /** Counts a failed run of this session as passed, because its test has since asserted that verdict. */
+    public synchronized void accept(RunFolder run) {
+        TestResult failed = failedRuns.remove(run.path());
+        if (failed == null) {
+            return;
+        }
+        all.remove(failed.key());
+        unwritten.remove(failed.key());
+        failedRuns.values().stream()
+                .filter(other -> other.key().equals(failed.key()))
+                .forEach(this::count);
+        count(failed.asPassed());
+        try {
+            Json.write(RunLabel.file(run), new RunLabel(failed.test(), failed.verdict()));
+            TestHistory.replace(results, List.of(failed), unwritten.values());
+            unwritten.clear();
+        } catch (UncheckedIOException e) {
+            warn(e);
+        }
+        publish();
+    }
+
+    private void count(TestResult result) {
         TestResult earlier = all.get(result.key());
-        TestResult sum = earlier == null ? result : earlier.plus(run);
+        TestResult sum = earlier == null ? result : earlier.plus(result.first());
         all.put(sum.key(), sum);
         unwritten.put(sum.key(), sum);
     }
