@@ -2,9 +2,12 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.store.internal.ComposeInputs;
+import dev.faultline.release.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -100,5 +103,63 @@ class PackCommandTest {
             assertThat(ended.code()).isEqualTo(254);
             assertThat(ended.err()).singleElement().asString().startsWith(wrong.replaceFirst("=.*", ": "));
         }
+    }
+
+    @Test
+    void a_run_from_another_machine_takes_its_files_from_the_working_directory() throws Exception {
+        Files.createDirectory(project.resolve("deploy"));
+        Files.writeString(project.resolve("deploy/compose.yaml"), "unmasked");
+        Files.writeString(project.resolve("deploy/db.conf"), "");
+        ComposeInputs inputs = new ComposeInputs(
+                project + "/deploy", "masked", List.of(), List.of("./db.conf"), List.of("./compose.yaml"));
+        Files.writeString(
+                project.resolve("results/latest/inputs.json"), inputs.asFile().get("inputs.json"));
+        Path checkout = Files.move(project, top.resolve("checkout"));
+
+        List<String> pack = new ArrayList<>(Background.faultline());
+        pack.addAll(List.of("pack", "results/latest", "--include=deploy", "--output=" + zip));
+        assertThat(Finished.of(checkout, Map.of(), pack).exitsWith(0)).doesNotContain("left out");
+        Path run = Unpacked.of(zip).run();
+        assertThat(run.resolve("project/deploy").toFile().list()).containsOnly("compose.packed.yaml", "db.conf");
+        assertThat(run.resolve("project/ann's faults.json")).exists();
+    }
+
+    @Test
+    void a_kubernetes_run_leaves_the_cluster_to_the_recipient() throws Exception {
+        Path config = Files.writeString(project.resolve("config"), "");
+        storeSystem("statefulset/db --namespace staging --context mine --kubeconfig " + config);
+
+        assertThat(faultline("pack", "latest", "--output=" + zip, "--include=" + project)
+                        .out())
+                .contains("  skipped    " + config)
+                .noneMatch(line -> line.contains("left out"));
+        assertThat(Unpacked.of(zip).run().resolve("replay.sh"))
+                .content()
+                .contains("--system statefulset/db --namespace staging")
+                .doesNotContain("--context", "--kubeconfig");
+    }
+
+    @Test
+    void a_manifest_needs_the_settings_beside_it() throws IOException {
+        Path settings = Files.writeString(project.resolve("faultline.yaml"), "");
+        storeSystem(Files.writeString(project.resolve("db.yaml"), "") + " --context mine");
+
+        assertThat(faultline("pack", "latest", "--output=" + zip).out()).contains("  left out   " + settings);
+    }
+
+    @Test
+    void a_simulated_failure_of_an_older_release_keeps_its_history() throws Exception {
+        StoredRelease.unpack("0.4", top.resolve("old"));
+        faultline("pack", top + "/old/single-leader-register/2026-12-31T09.19.44", "--output=" + zip);
+
+        Unpacked unpacked = Unpacked.of(zip);
+        unpacked.replay(Map.of());
+        assertThat(unpacked.run().resolve("results/latest/history.edn"))
+                .hasSameBinaryContentAs(unpacked.run().resolve("history.edn"));
+    }
+
+    private void storeSystem(String options) throws IOException {
+        Path file = project.resolve("results/latest/test.json");
+        Files.writeString(file, Files.readString(file).replace("--system single-leader", "--system " + options));
     }
 }

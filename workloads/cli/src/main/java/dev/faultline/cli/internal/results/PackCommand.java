@@ -83,11 +83,11 @@ public final class PackCommand implements Callable<Integer> {
         Optional<ComposeInputs> compose = ComposeInputs.read(folder);
         List<Path> named =
                 new ArrayList<>(includes.stream().map(PackCommand::included).toList());
-        PackedTest test = new PackedTest(record, compose, named);
+        PackedTest test = new PackedTest(folder, record, compose, named);
         test.schedule().stream().filter(Files::isRegularFile).forEach(named::add);
         onlyByName.add(zip);
         folder.keptIn(record.system() + "-" + record.workload()).ifPresent(onlyByName::add);
-        compose.ifPresent(inputs -> inputs.sources().forEach(source -> onlyByName.add(inputs.resolve(source))));
+        onlyByName.addAll(test.withheld());
         for (Path path : named) {
             collect(path);
         }
@@ -103,6 +103,7 @@ public final class PackCommand implements Callable<Integer> {
         console.command(
                 test.isRepeatable()
                         ? "again:  unzip " + shown + " && sh " + name + "/replay.sh"
+                                + (test.needsContext() ? " --context NAME" : "")
                         : "This test is written in Java, so only its project can repeat it: " + record.command());
         return ExitCode.VALID;
     }

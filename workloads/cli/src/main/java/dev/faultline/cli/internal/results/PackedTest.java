@@ -3,10 +3,14 @@ package dev.faultline.cli.internal.results;
 import dev.faultline.cli.internal.options.DescribedSystems;
 import dev.faultline.harness.internal.ShellQuoting;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.run.judge.ReplayScript;
 import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.ComposeInputs;
+import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.replay.ReplayRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A stored run's command and the files that it needs. In the zip file, they are below {@code project}, and have the same
@@ -31,6 +36,10 @@ final class PackedTest {
     private static final List<String> FILE_OPTIONS =
             Words.list("--schedule,--alert-rules,--tls-ca,--tls-cert,--tls-key");
     private static final List<String> LIST_OPTIONS = Words.list("--classpath,--values,--settings");
+    private static final List<String> LOGIN_OPTIONS = Words.list("--kubeconfig,--ssh-key");
+
+    /** The recipient chooses the cluster: a context of the same name may be quite another one. */
+    private static final List<String> CLUSTER_OPTIONS = Words.list("--context,--kubeconfig");
 
     private final TestRecord test;
     private final Optional<ComposeInputs> compose;
@@ -39,15 +48,45 @@ final class PackedTest {
     private final Map<Integer, List<Path>> arguments = new TreeMap<>();
 
     private final Path root;
+    private final Checkout checkout;
+
+    /** Where the run found the user's project, and where it is now. They differ for a run from a CI server. */
+    private record Checkout(Path then, Path now) {
+        /** If the main file of the test is gone, looks for the longest end of its path in the working directory. */
+        static Checkout of(Path file) {
+            Path here = Path.of("").toAbsolutePath();
+            if (!Files.exists(file)) {
+                for (int i = 1; i < file.getNameCount(); i++) {
+                    if (Files.exists(here.resolve(file.subpath(i, file.getNameCount())))) {
+                        return new Checkout(Path.of("/").resolve(file.subpath(0, i)), here);
+                    }
+                }
+            }
+            return new Checkout(here, here);
+        }
+
+        Path locate(Path path) {
+            return path.startsWith(then) ? now.resolve(then.relativize(path)) : path;
+        }
+    }
 
     /** @param included the paths that the user wants in the zip file */
-    PackedTest(TestRecord test, Optional<ComposeInputs> compose, List<Path> included) {
+    PackedTest(RunFolder run, TestRecord test, Optional<ComposeInputs> compose, List<Path> included) {
         this.test = test;
+        // Reading an old replay.json adds the options that keep its history the same.
+        this.words = OldReplay.upTo04(test.faultline(), Map.of()) && Files.exists(run.recipe())
+                ? ReplayRecord.read(run.recipe()).words()
+                : ShellQuoting.split(test.variables().inner(test.command()));
+        this.checkout =
+                Checkout.of(compose.map(inputs -> inputs.sources().stream().map(inputs::resolve))
+                        .orElseGet(() -> Stream.of("--system", "--settings", "--schedule")
+                                .flatMap(option -> recorded(words, option)))
+                        .findFirst()
+                        .orElse(Path.of("/")));
         this.compose = compose;
-        this.words = ShellQuoting.split(test.variables().inner(test.command()));
         for (int i = 1; i < words.size(); i++) {
             List<Path> files = files(words.get(i - 1), words.get(i));
-            if (!files.isEmpty()) {
+            if (!files.isEmpty() && !LOGIN_OPTIONS.contains(words.get(i - 1))) {
                 arguments.put(i, files);
             }
         }
@@ -61,15 +100,27 @@ final class PackedTest {
     }
 
     private List<Path> files(String option, String value) {
-        boolean system = option.equals("--system");
-        if (system && compose.isPresent()) {
+        if (option.equals("--system") && compose.isPresent()) {
             return composeFile().stream().toList();
         }
-        List<String> names = LIST_OPTIONS.contains(option) || (system && DescribedSystems.isFile(value))
+        return recorded(words, option, value).map(checkout::locate).toList();
+    }
+
+    private static Stream<Path> recorded(List<String> words, String option) {
+        int at = words.indexOf(option);
+        return at < 0 || at == words.size() - 1 ? Stream.empty() : recorded(words, option, words.get(at + 1));
+    }
+
+    /** The files that an argument named when the test ran. In a namespace, the system is a workload and no file. */
+    private static Stream<Path> recorded(List<String> words, String option, String value) {
+        boolean system = option.equals("--system") && !words.contains("--namespace");
+        List<String> names = LIST_OPTIONS.contains(option)
+                        || LOGIN_OPTIONS.contains(option)
+                        || (system && DescribedSystems.isFile(value))
                 ? Words.list(value)
                 : FILE_OPTIONS.contains(option) ? List.of(value) : List.of();
         Path home = Path.of(System.getProperty("faultline.home", ".")).toAbsolutePath();
-        return names.stream().map(name -> home.resolve(name).normalize()).toList();
+        return names.stream().map(name -> home.resolve(name).normalize());
     }
 
     private static Path parent(Path path) {
@@ -87,7 +138,7 @@ final class PackedTest {
 
     /** Where the masked Compose file belongs. */
     Optional<Path> composeFile() {
-        return compose.map(inputs -> inputs.resolve("compose.packed.yaml"));
+        return compose.map(inputs -> checkout.locate(inputs.resolve("compose.packed.yaml")));
     }
 
     /** The files and directories that the test uses. */
@@ -95,8 +146,27 @@ final class PackedTest {
         Set<Path> needed = new TreeSet<>();
         arguments.values().forEach(needed::addAll);
         composeFile().ifPresent(needed::remove);
-        compose.ifPresent(inputs -> inputs.paths().forEach(path -> needed.add(inputs.resolve(path))));
+        compose.ifPresent(inputs -> inputs.paths().forEach(path -> needed.add(checkout.locate(inputs.resolve(path)))));
+        if (needsContext() && !words.contains("--settings")) {
+            recorded(words, "--system")
+                    .map(checkout::locate)
+                    .forEach(path -> SettingsDraft.existing(path).ifPresent(needed::add));
+        }
         return needed;
+    }
+
+    /** The files with secrets that the recipient does not need. */
+    List<Path> withheld() {
+        return Stream.concat(
+                        compose.stream()
+                                .flatMap(inputs -> inputs.sources().stream().map(inputs::resolve)),
+                        LOGIN_OPTIONS.stream().flatMap(option -> recorded(words, option)))
+                .map(checkout::locate)
+                .toList();
+    }
+
+    boolean needsContext() {
+        return words.contains("--context");
     }
 
     /** The test's schedule, if it has one. */
@@ -135,6 +205,15 @@ final class PackedTest {
         List<String> moved = new ArrayList<>(words);
         arguments.forEach(
                 (i, files) -> moved.set(i, files.stream().map(this::nameInZip).collect(Collectors.joining(","))));
+        for (String option : CLUSTER_OPTIONS) {
+            int at = moved.indexOf(option);
+            if (at > 0) {
+                moved.subList(at, at + 2).clear();
+            }
+        }
+        if (needsContext() && !moved.contains("--provider")) {
+            moved.addAll(List.of("--provider", test.provider()));
+        }
         return ReplayScript.packed(
                 variables(),
                 moved.subList(1, moved.size()),

@@ -80,9 +80,14 @@ public final class SettingsDraft {
         }
     }
 
+    /** The settings file that belongs to these manifests, if there is one. */
+    public static Optional<Path> existing(Path path) {
+        return Optional.of(Manifests.settingsOf(path)).filter(Files::exists);
+    }
+
     /** Whether the path leads to manifests that have their settings beside them. */
     public static boolean existsFor(Path path) {
-        return Files.exists(Manifests.settingsOf(path)) && appliesTo(path);
+        return existing(path).isPresent() && appliesTo(path);
     }
 
     /**
