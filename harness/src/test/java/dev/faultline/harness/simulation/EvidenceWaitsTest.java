@@ -2,6 +2,7 @@ package dev.faultline.harness.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.Register;
 import dev.faultline.checkers.verdict.Checker;
@@ -59,6 +60,15 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
                     test -> kills(test).rate(4),
                     seed));
             assertThat(faults().get(0).injectStart()).isLessThanOrEqualTo(5 * SECOND);
+        }
+    }
+
+    @Test
+    void a_run_without_faults_ends_when_its_workload_runs_out_of_operations() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertValid(run(new Writes(1, 40, write -> false), test -> test.timeLimit(Duration.ofMinutes(2)), seed));
+            assertThat(times(History.read(folder.history()).events(), "recover")[0])
+                    .isLessThan(5 * SECOND);
         }
     }
 

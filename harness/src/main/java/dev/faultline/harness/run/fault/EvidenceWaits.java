@@ -108,9 +108,12 @@ public final class EvidenceWaits {
 
     /** The same steps after the warm-up, for a plan that has no first step at which the warm-up could end. */
     Generator afterWarmUp(long earliest, Generator steps) {
-        return context -> context.now() < earliest || !isWarm(context.now())
-                ? new Next.Pending(afterWarmUp(earliest, steps), Math.max(earliest, context.now() + LOOK_AGAIN_NANOS))
-                : steps.next(context);
+        return context -> {
+            long now = context.now();
+            boolean early = now < earliest && !loadEnded;
+            long again = now + (early ? Math.min(earliest - now, LOOK_AGAIN_NANOS) : LOOK_AGAIN_NANOS);
+            return early || !isWarm(now) ? new Next.Pending(afterWarmUp(earliest, steps), again) : steps.next(context);
+        };
     }
 
     /** @param held the step that is due, and that {@code steps} has already handed out */
