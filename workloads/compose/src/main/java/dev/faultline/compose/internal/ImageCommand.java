@@ -6,6 +6,7 @@ import dev.faultline.harness.internal.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,10 +57,15 @@ public record ImageCommand(List<String> words, Map<String, String> environment, 
     /** BuildKit prints steps with the values of build arguments, which may be passwords. */
     private String withoutArguments(String output) {
         String text = output;
-        for (Map.Entry<String, String> argument : environment.entrySet()) {
-            if (argument.getValue().length() > 3) {
-                text = text.replace(argument.getValue(), "${" + argument.getKey() + "}");
-            }
+        // A private key has several lines, and a long value may contain a short one.
+        List<Map.Entry<String, String>> lines = environment.entrySet().stream()
+                .flatMap(
+                        argument -> argument.getValue().lines().map(line -> Map.entry(argument.getKey(), line.strip())))
+                .filter(line -> line.getValue().length() > 3)
+                .sorted(Comparator.comparingInt(line -> -line.getValue().length()))
+                .toList();
+        for (Map.Entry<String, String> line : lines) {
+            text = text.replace(line.getValue(), "${" + line.getKey() + "}");
         }
         return text;
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,18 @@ class ServiceImageTest {
                         .run()
                         .orElseThrow())
                 .endsWith("RUN fetch ${TOKEN}: | 0.21 sh: fetch: not found | ERROR: failed to solve");
+    }
+
+    @Test
+    void an_argument_is_masked_if_it_has_several_lines_or_contains_another() throws IOException, InterruptedException {
+        Map<String, String> arguments =
+                new TreeMap<>(Map.of("HOST", "acme", "KEY", "first\nsecond", "URL", "me:hush@acme"));
+        String output = "0.1 first\n0.1 second\nRUN fetch me:hush@acme\n";
+
+        assertThat(new ImageCommand(List.of("sh", "-c", "cat; exit 1"), arguments, output, "")
+                        .run()
+                        .orElseThrow())
+                .endsWith("0.1 ${KEY} | 0.1 ${KEY} | RUN fetch ${URL}");
     }
 
     @Test
