@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A healthy PostgreSQL behind PgBouncer in transaction mode. Its Compose file also needs post_start and ipc. */
+/** A healthy PostgreSQL behind PgBouncer in transaction mode. The pooler needs ipc, and post_start at each start. */
 @Tag("slow")
 @ExtendWith(Containers.class)
 class PoolerIT {
@@ -43,15 +43,15 @@ class PoolerIT {
         services:
           pool:
             build: .
-            command: sh -c 'until [ -s /tmp/users ]; do sleep 0.1; done; exec /usr/sbin/pgbouncer /pool.ini'
+            command: sh -c 'until mv /tmp/new-users /tmp/users 2>&-; do sleep 0.1; done; exec /usr/sbin/pgbouncer /pool.ini'
             volumes: ["./pool.ini:/pool.ini:ro"]
             depends_on: {db: {condition: service_healthy}}
             ipc: host
             post_start:
-              - {command: mkdir /only-once, user: root}
-              - command: sh -c 'df -h /dev/shm | grep 2.0G && echo "$$LOGIN" > users'
+              - command: sh -c 'df -h /dev/shm | grep 2.0G && echo "$$LOGIN" > draft && mv draft new-users'
                 working_dir: /tmp
                 environment: {LOGIN: '"postgres" ""'}
+              - {command: mkdir /only-once, user: root}
           db:
             build: .
             command: >
@@ -108,6 +108,6 @@ class PoolerIT {
     void a_hook_that_fails_stops_the_run() throws Exception {
         Harness run = run(STACK.replace("mkdir /only-once", "mkdir /tmp"), "");
         assertThat(run.exitCode()).as(run.output()).isGreaterThan(1);
-        assertThat(run.output()).contains("post_start command 1 of ", "File exists");
+        assertThat(run.output()).contains("post_start command 2 of ", "File exists");
     }
 }

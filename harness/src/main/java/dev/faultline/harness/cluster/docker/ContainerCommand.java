@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -19,9 +20,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs a command in a container of a user's image, with that container's files, environment and user. */
 final class ContainerCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerCommand.class);
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final int TIMED_OUT = 124;
     private static final Duration POST_START_MAX = Duration.ofMinutes(5);
@@ -49,6 +53,22 @@ final class ContainerCommand {
                 throw new ProviderException(name + " " + result.summary(POST_START_MAX), null);
             }
         }
+    }
+
+    /**
+     * Runs those commands again in the background, because they may wait for a node that is still under a fault. As under
+     * Compose, the container keeps running if one fails.
+     */
+    static void postRestart(
+            DockerClient client, String container, String service, List<UnaryOperator<ExecCreateCmd>> hooks) {
+        Runnable all = () -> {
+            try {
+                postStart(client, container, service, hooks);
+            } catch (RuntimeException e) {
+                LOG.warn("after a restart, {}", e.getMessage());
+            }
+        };
+        Daemons.create("post_start of " + service, all).start();
     }
 
     private static Shell.Result run(DockerClient client, ExecCreateCmd command, Duration timeout, String name) {

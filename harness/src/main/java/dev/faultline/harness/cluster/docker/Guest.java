@@ -20,7 +20,10 @@ public interface Guest {
     /** Copies files into the container after it is created and before it starts. */
     default void fill(DockerClient client, String container) {}
 
-    /** The commands to run in the container after its first start. Each must exit with code 0. */
+    /**
+     * The commands to run in the container after its first start, when each must exit with code 0. Unless it has a
+     * restart policy, they also run after later starts.
+     */
     default List<UnaryOperator<ExecCreateCmd>> postStart() {
         return List.of();
     }

@@ -93,6 +93,9 @@ final class GuestContainers {
             container.disk().ifPresent(disk -> put(disk, node, container));
             if (!container.started().getAndSet(true)) {
                 ContainerCommand.postStart(client, container.id(), node.toString(), guest.postStart());
+            } else if (container.policy().isEmpty() && !guest.postStart().isEmpty()) {
+                // Only Compose would start such a container again, and it runs the hooks. A restart policy does not.
+                ContainerCommand.postRestart(client, container.id(), node.toString(), guest.postStart());
             }
         } catch (DockerException e) {
             throw new ProviderException(guest.image() + " does not start on " + node + ": " + EngineWords.of(e), e);
