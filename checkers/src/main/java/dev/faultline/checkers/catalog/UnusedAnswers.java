@@ -81,12 +81,11 @@ final class UnusedAnswers {
         return new Finding(finding.checker(), finding.verdict(), details);
     }
 
-    /** Finds a queue that still owed messages when it said that it was empty, or when its only drains failed. */
+    /** Finds a queue that still owed messages when it said that it was empty, or when a drain failed. */
     private Optional<String> missingMessages() {
         Map<List<?>, FailedRead> last = new LinkedHashMap<>();
-        if (calls(Set.of("drain"), op -> !all.failed()[op]).findAny().isEmpty()) {
-            calls(Set.of("drain"), op -> true).forEach(drain -> last.put(key(drain), new FailedRead(drain, "")));
-        }
+        calls(Set.of("drain"), op -> all.failed()[op])
+                .forEach(drain -> last.put(key(drain), new FailedRead(drain, "")));
         Set<Integer> empty = new HashSet<>();
         failed.stream().filter(FailedRead::saysEmpty).forEach(read -> {
             empty.add(read.call().invokedRank());

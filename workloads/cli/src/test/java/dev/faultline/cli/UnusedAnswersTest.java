@@ -108,6 +108,17 @@ class UnusedAnswersTest {
     }
 
     @Test
+    void an_earlier_drain_does_not_replace_the_last_one_but_a_retry_does() throws IOException {
+        update("enqueue", 1);
+        events("drain", "nil", ":ok, :value [1]");
+        update("enqueue", 2);
+        events("drain", "nil", ":fail");
+        check(ExitCode.UNKNOWN);
+        events("drain", "nil", ":ok, :value [2]");
+        check(ExitCode.VALID);
+    }
+
+    @Test
     void a_failed_drain_leaves_the_remaining_messages_unknown() throws IOException {
         update("enqueue", 1, 2);
         events("dequeue", "nil", ":ok, :value 1");
