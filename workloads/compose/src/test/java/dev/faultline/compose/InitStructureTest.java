@@ -41,11 +41,22 @@ class InitStructureTest extends SmallProject {
                 data: {image: x/logs-data} | nodes: [data]
             shared variables | nginx: {image: x/a, environment: [DB_HOST=db], depends_on: [rails], ports: [80]}, \
                 rails: {image: x/a, environment: [DB_HOST=db]} | calls: [rails]
+            a consumer that a script starts | web: {image: x/a, depends_on: [db], ports: [80]}, events: {image: x/a, \
+                command: /start.sh, depends_on: [db], restart: always, healthcheck: {test: ok}} | nodes: [events]
+            a name in a list | a: {image: x/a, environment: ['SCHEMAS=files,public'], depends_on: [db]}, \
+                files: {image: x/f, environment: [A=http://a:3000], depends_on: [a], ports: [80]} | calls: [a]
             the port of a health check | pgbouncer: {image: pgbouncer, depends_on: [db], \
                 healthcheck: {test: psql -p 5432 -h 127.0.0.1}} | nodes: [pgbouncer] port: 5432
             """)
     void the_structure_decides(String name, String services, String expected) throws IOException {
         assertThat(section(services + DB, "")).as(name).contains(expected);
+    }
+
+    @Test
+    void the_name_of_a_base_image_makes_no_tool() throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("bridge")).resolve("Dockerfile"), "FROM x/base");
+        assertThat(section("web: {image: x/web, depends_on: [bridge], ports: [80]}, bridge: {image: x/bridge}", ""))
+                .contains("nodes: [bridge]");
     }
 
     private Path file(String services) throws IOException {

@@ -193,7 +193,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     /** A server has a health check, or starts exactly like a peer that is no setup step. */
     private boolean seemsToServe(Clues service) {
-        return Patterns.has("\nhealth \\{.*test=", service.text())
+        return hasHealthCheck(service)
                 || services.stream()
                         .filter(other -> service.refersTo(other)
                                 && !SETUP.matcher(other.name()).find())
@@ -203,13 +203,20 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                                 !other.command().isEmpty() && other.command().equals(service.command()));
     }
 
-    boolean exitsUnawaited(Clues service) {
-        boolean restarts = Program.restartPolicy(service.service().at())
+    private static boolean hasHealthCheck(Clues service) {
+        return Patterns.has("\nhealth \\{.*test=", service.text());
+    }
+
+    private static boolean alwaysRestarts(Clues service) {
+        return Program.restartPolicy(service.service().at())
                 .filter(policy -> policy.getName().matches("always|unless-stopped"))
                 .isPresent();
+    }
+
+    boolean exitsUnawaited(Clues service) {
         return !service.says(STAYS)
                 && !seemsToServe(service)
-                && !restarts
+                && !alwaysRestarts(service)
                 && needs(service).findAny().isEmpty();
     }
 
@@ -252,6 +259,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 .anyMatch(other -> service.refersTo(other) && other.image().equals(service.image()));
         return service.service().ports().isEmpty()
                 && !sibling
+                && !(hasHealthCheck(service) && alwaysRestarts(service))
                 && (sameImage || (!service.isBuilt() && services.stream().anyMatch(service::refersTo)))
                 && !PART_OF_SYSTEM.matcher(name(service)).find()
                 && !name(service).matches(".*(?:standby|worker|app|web|arbiter).*")
@@ -285,8 +293,11 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     }
 
     private boolean isCalled(Clues service, Pattern words) {
+        // With a Dockerfile, the image is only the one under FROM, and a word such as "base" says nothing.
+        boolean onlyBase = service.isBuilt()
+                || (words.equals(LIKELY_TOOL) && !service.dockerfile().isEmpty());
         return words.matcher(name(service)).find()
-                || (!service.isBuilt() && words.matcher(service.image()).find());
+                || (!onlyBase && words.matcher(service.image()).find());
     }
 
     /** Its name without the words that all services have, such as the project's name. */

@@ -67,7 +67,18 @@ record Calls(List<Tier> all, List<Clues> services) {
         others.stream()
                 .filter(other -> tier.relatesTo(other, Clues::hasAddressOf)
                         || (tier.isBalancer() && tier.first().says(DISCOVERS) && isAnnounced(other.first())))
+                .filter(other -> !tier.isApplication()
+                        || tier.isGateway()
+                        || !other.isApplication()
+                        || !other.relatesTo(tier, Calls::isPlainCaller))
                 .forEach(tier::call);
+    }
+
+    /** A dependency with a port outweighs a bare name in the other direction, which may be a schema or a feature. */
+    private static boolean isPlainCaller(Clues caller, Clues called) {
+        return caller.waitsFor(called)
+                && !caller.portsOf(called).isEmpty()
+                && called.portsOf(caller).isEmpty();
     }
 
     /** A service that is reached through a balancer is not called directly. */
