@@ -57,7 +57,4 @@ public interface TakesOperations {
      * @throws Exception if the client cannot be opened; nothing has then been sent
      */
     ClientProcess client(Node node, Options options, Duration timeout, Path log) throws Exception;
-
-    /** Tells the clients of the run with these options to log in again before their next operation. It must not block. */
-    default void renewLogins(Options options) {}
 }

@@ -43,9 +43,4 @@ record Knowing(TakesOperations clients, Set<String> workloads) implements TakesO
     public ClientProcess client(Node node, Options options, Duration timeout, Path log) throws Exception {
         return clients.client(node, options, timeout, log);
     }
-
-    @Override
-    public void renewLogins(Options options) {
-        clients.renewLogins(options);
-    }
 }

@@ -1,4 +1,4 @@
-/** Capabilities of the built-in workloads that are not API. */
+/** Capabilities of the built-in workloads and clients that are not API. */
 @NullMarked
 package dev.faultline.harness.client.internal;
 

@@ -10,6 +10,7 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /** Opens the clients of a run, and prepares the system before they start. */
@@ -48,11 +49,14 @@ public interface Connections {
      */
     ClientProcess open(Node node, int thread, Duration timeout) throws Exception;
 
+    /** Makes the clients whose login may have expired log in before their next operation. */
+    default void renewLogins() {}
+
     /** Uses the workload's service if the system offers it, and otherwise the system's own clients. */
     static Connections between(
             Workload<?> workload, SystemUnderTest system, Options options, ClientLevels levels, RunFolder folder) {
         return !workload.runsOn(system) && system instanceof TakesOperations takes
-                ? new OperationConnections(workload, takes, options, folder)
+                ? new OperationConnections(workload, takes, options, folder, new ConcurrentHashMap<>())
                 : new ServiceConnections<>(workload, system, options, levels);
     }
 }

@@ -3,21 +3,33 @@ package dev.faultline.harness.run.connection;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.RenewsLogin;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Completion.Outcome;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.internal.OldReplay;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Connects to a system whose own clients perform the workload's operations. */
-record OperationConnections(Workload<?> workload, TakesOperations system, Options options, RunFolder folder)
+/**
+ * Connects to a system whose own clients perform the workload's operations.
+ *
+ * @param logins one client of each node, by the node's name
+ */
+record OperationConnections(
+        Workload<?> workload,
+        TakesOperations system,
+        Options options,
+        RunFolder folder,
+        Map<String, RenewsLogin> logins)
         implements Connections {
     /** Starting such a client may take a while, and nothing is measured yet. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -51,6 +63,15 @@ record OperationConnections(Workload<?> workload, TakesOperations system, Option
 
     @Override
     public ClientProcess open(Node node, int thread, Duration timeout) throws Exception {
-        return system.client(workload.name(), node, options, timeout, folder.clientLog(thread));
+        ClientProcess client = system.client(workload.name(), node, options, timeout, folder.clientLog(thread));
+        if (client instanceof RenewsLogin login && !OldReplay.upTo04(options)) {
+            logins.put(node.name(), login);
+        }
+        return client;
+    }
+
+    @Override
+    public void renewLogins() {
+        logins.values().forEach(RenewsLogin::renewLogin);
     }
 }

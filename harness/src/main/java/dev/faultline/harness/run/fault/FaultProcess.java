@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.fault;
 
-import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
@@ -349,9 +348,6 @@ public final class FaultProcess {
 
     /** After a closing load the system must be recovered once more, so that the final reads find its replicas in step. */
     private String recover() {
-        if (field.system() instanceof TakesOperations clients) {
-            clients.renewLogins(field.options());
-        }
         Recovery earlier = records.recovery();
         Recovery seen = earlier == null ? awaitRecovery() : recoveryWatch.confirm(earlier, recoveryTime);
         records.recovered(seen);

@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
-import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.internal.ChecksRestores;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
@@ -116,9 +115,7 @@ final class BackupDrill implements Participant {
     }
 
     private void restore(Field field, Backup backup, StateReader reader) throws Exception {
-        if (field.system() instanceof TakesOperations clients) {
-            clients.renewLogins(field.options());
-        }
+        run.connections.renewLogins();
         Cluster cluster = field.cluster();
         long began = field.clock().nanos();
         requireRunning();

@@ -149,7 +149,10 @@ public final class LoadStage {
         faults.prolongWhile(since -> participants.stream().anyMatch(each -> each.prolongsFault(origin + since)));
         run.delay = faults.planClock()::delay;
         run.earlyIncidents.forEach(faults::addIncident);
-        faults.afterRecovery(() -> participants.forEach(each -> each.beforeFinalReads(faults.isRecovered())));
+        faults.afterRecovery(() -> {
+            run.connections.renewLogins();
+            participants.forEach(each -> each.beforeFinalReads(faults.isRecovered()));
+        });
     }
 
     private void drive(LoadDriver load, Interpreter interpreter, Router router) throws InterruptedException {

@@ -240,20 +240,11 @@ public final class HttpClients implements TakesOperations {
         return process(workload, node, options, timeout, log);
     }
 
-    /** Some servers treat an expired token as a guest, who sees no data. A final read would then show a total loss. */
-    @Override
-    public void renewLogins(Options options) {
-        Run run = runs.get(options);
-        if (run != null && loginExpires) {
-            run.sessions().values().forEach(Session::renew);
-        }
-    }
-
     private HttpProcess process(String workload, Node node, Options options, Duration timeout, Path log) {
         Clock clock = Clock.system();
         Run run = runs.computeIfAbsent(options, any -> new Run(new AddedElements(), new ConcurrentHashMap<>()));
-        Optional<Session> session = loginRequest.map(
-                request -> run.sessions().computeIfAbsent(node.name(), name -> new Session(request, login)));
+        Optional<Session> session = loginRequest.map(request ->
+                run.sessions().computeIfAbsent(node.name(), name -> new Session(request, login, loginExpires)));
         Optional<String> authorization = session.isPresent() ? Optional.empty() : login.authorization();
         Connection connection =
                 new Connection(Server.of(URI.create(server.apply(node)), node, login, authorization), clock);

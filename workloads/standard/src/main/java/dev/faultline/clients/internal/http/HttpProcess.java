@@ -5,6 +5,7 @@ import dev.faultline.clients.internal.http.Outcomes.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.RenewsLogin;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.store.internal.ReplyLog;
@@ -34,7 +35,7 @@ record HttpProcess(
         AddedElements added,
         Optional<VersionedWrites> versioned,
         ReplyLog log)
-        implements ClientProcess {
+        implements ClientProcess, RenewsLogin {
     private static final Keyword ATTEMPTS = Keyword.of("attempts");
 
     @Override
@@ -209,6 +210,11 @@ record HttpProcess(
         Map<Object, Object> noted = new LinkedHashMap<>(fields);
         noted.put(ATTEMPTS, (long) attempts);
         return noted;
+    }
+
+    @Override
+    public void renewLogin() {
+        sender.session().ifPresent(Session::renew);
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Session {
     private final Endpoint endpoint;
     private final Login login;
+    private final boolean expires;
     private final Lock loggingIn = new ReentrantLock();
 
     /** Empty before the first login, and after the credentials have expired. */
@@ -31,9 +32,10 @@ final class Session {
     /** The credentials from before a renewal, which the server has not refused. */
     private volatile Map<String, Object> previous = Map.of();
 
-    Session(Endpoint endpoint, Login login) {
+    Session(Endpoint endpoint, Login login, boolean expires) {
         this.endpoint = endpoint;
         this.login = login;
+        this.expires = expires;
     }
 
     boolean isNeededBy(Endpoint operation) {
@@ -73,9 +75,13 @@ final class Session {
         current.compareAndSet(credentials, Map.of());
     }
 
-    /** Makes the next request log in first. */
+    /** Makes the next request log in first, unless the login never expires. */
     void renew() {
-        previous = Objects.requireNonNull(current.getAndSet(Map.of()));
+        Map<String, Object> known = Objects.requireNonNull(current.get());
+        if (expires && !known.isEmpty()) {
+            previous = known;
+            expire(known);
+        }
     }
 
     /** A server may refuse a second login, for example if it has lost its users. The old credentials can still show that loss. */

@@ -5,6 +5,7 @@ import dev.faultline.clients.Login;
 import dev.faultline.clients.Loopback;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.RenewsLogin;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.operation.Completion;
@@ -27,7 +28,6 @@ abstract class ScriptedClients {
     final ScriptedServer server = new ScriptedServer();
     Login login = Login.NONE;
     String resend = "no";
-    Runnable renewLogins = () -> {};
     Path log = Path.of("");
     private final Node node = Loopback.node("n1", server.port());
     private @Nullable ClientProcess client;
@@ -60,10 +60,11 @@ abstract class ScriptedClients {
     /** Starts a new run, and forgets the requests so far. */
     void open(String workload, Map<String, ?> declaration) throws Exception {
         closeClient();
-        TakesOperations clients = parse(declaration);
-        Options options = options();
-        renewLogins = () -> clients.renewLogins(options);
-        client = clients.client(workload, node, options, TIMEOUT, log);
+        client = parse(declaration).client(workload, node, options(), TIMEOUT, log);
+    }
+
+    void renewLogin() {
+        ((RenewsLogin) Objects.requireNonNull(client)).renewLogin();
     }
 
     Optional<String> checkBeforeLoad(String workload, Map<String, ?> declaration, String... replies) throws Exception {

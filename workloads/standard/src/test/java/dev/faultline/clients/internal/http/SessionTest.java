@@ -154,10 +154,11 @@ class SessionTest extends ScriptedClients {
     void a_renewal_logs_in_again_and_keeps_the_old_token_only_if_that_is_refused() throws Exception {
         open("set", declaration(Map.of()));
         call("add", 1L, FIRST, DONE);
-        renewLogins.run();
+        renewLogin();
         assertThat(call("add", 2L, reply(503, "")).outcome()).isEqualTo(FAIL);
         call("add", 3L, SECOND, DONE);
-        renewLogins.run();
+        renewLogin();
+        renewLogin();
         call("add", 4L, reply(403, ""), DONE);
         assertThat(List.of(server.requests.get(4), server.requests.get(6)))
                 .allMatch(request -> request.contains("Bearer second-t0ken"));
@@ -167,7 +168,7 @@ class SessionTest extends ScriptedClients {
     void a_login_that_never_expires_is_not_renewed() throws Exception {
         open("set", declaration(Map.of("expired", List.of())));
         call("add", 1L, FIRST, DONE);
-        renewLogins.run();
+        renewLogin();
         call("add", 2L, DONE);
         assertThat(sent()).containsExactly("POST /login", "POST /o 1", "POST /o 2");
     }
