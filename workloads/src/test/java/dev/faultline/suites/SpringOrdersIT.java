@@ -60,7 +60,7 @@ class SpringOrdersIT {
         "none, 3, ''",
         "swallow, 1, .*INVALID .* lost.*",
         "retry, 1, .*INVALID .*more than once.*",
-        "broken-pool, 1, .*UNKNOWN .*not served again.*"
+        "broken-pool, 1, .*UNKNOWN .*Failed to obtain JDBC Connection.*"
     })
     void the_test_fails_exactly_if_the_application_has_a_bug(String bug, int seed, String failure) throws Exception {
         ExampleProject project = verified("OrdersIT", bug, seed);

@@ -5,7 +5,6 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.ContainerTraffic;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +36,6 @@ final class ApplicationRules {
             return List.of();
         }
         List<CheckRecord> checks = CheckRecord.read(run.folder());
-        List<Result> results = new ArrayList<>();
         for (Window fault : run.faults().faults()) {
             List<String> targets = run.test().topology().entryAmong(fault.targets());
             long from = fault.injectStart() - LEAD_NANOS;
@@ -50,13 +48,14 @@ final class ApplicationRules {
                     .count();
             if (!targets.isEmpty()
                     && samples.stream().mapToLong(Sample::sent).sum() <= PACKETS_PER_CHECK * executions) {
-                results.add(new Result.Doubt(
+                // One fault is enough: a broken pool misses all later ones, which would crowd out the real cause.
+                return List.of(new Result.Doubt(
                         Cause.LOAD_MISSED_FAULT,
                         "your load sent nothing to " + String.join(" ", targets) + " during " + fault.name() + " ("
                                 + fault.summary() + ")"));
             }
         }
-        return results;
+        return List.of();
     }
 
     private static boolean overlap(CheckRecord check, Sample sample) {
