@@ -109,7 +109,7 @@ class NamedValuesTest {
         if (named.command().equals("hunt")) {
             typed.addAll(List.of("--system", "single-leader"));
         }
-        if (named.command().equals("report")) {
+        if (List.of("report", "pack").contains(named.command())) {
             typed.add("latest");
         }
         if (named.command().equals("compare")) {

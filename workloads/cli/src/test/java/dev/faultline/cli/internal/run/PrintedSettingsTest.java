@@ -95,7 +95,10 @@ class PrintedSettingsTest {
     private static TestSettings drawn(Dice dice) throws IllegalAccessException {
         TestSettings settings = TestSettings.DEFAULTS;
         for (Field row : Setting.class.getFields()) {
-            if (Modifier.isStatic(row.getModifiers()) && row.getType() == Setting.class && dice.below(2) == 0) {
+            if (Modifier.isStatic(row.getModifiers())
+                    && row.getType() == Setting.class
+                    && Setting.all().contains(row.get(null))
+                    && dice.below(2) == 0) {
                 String type = ((ParameterizedType) row.getGenericType()).getActualTypeArguments()[0].getTypeName();
                 settings =
                         settings.with((Setting<Object>) row.get(null), value(type.replaceAll("[a-z]+\\.", ""), dice));
