@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
                     + " test-history.jsonl in the results directory, and compares them with the earlier ones there. After"
                     + " each run, it updates nightly.json, junit.xml and summary.md in nightly/.",
             "It exits with 1 if a run was unexpectedly valid or invalid. Otherwise it exits with 2 if a run crashed or was"
-                    + " unexpectedly unknown, or if --budget was too short for any run, and else with 0."
+                    + " unexpectedly unknown, or if --budget was too short for any run or for a line of --matrix, and else with 0."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -169,7 +169,7 @@ public final class NightlyCommand implements Callable<Integer> {
                     TestHistory history = files.write(night);
                     Index.refresh(kept, clock.wall());
                     printResult(night, history, files);
-                    return code(night, files.before(), onlyNew);
+                    return ExitCode.worst(code(night, files.before(), onlyNew), reportTooLong(entries, time));
                 }));
     }
 
@@ -270,6 +270,22 @@ public final class NightlyCommand implements Callable<Integer> {
                                 .limit(FAILURES_MAX)
                                 .map(Problem::text)
                                 .collect(Collectors.joining(" "))));
+    }
+
+    /** A test that is left out runs first in the next night. One that exceeds the whole budget would never run. */
+    private int reportTooLong(List<Entry> entries, Duration time) {
+        int code = ExitCode.VALID;
+        for (Entry entry : entries) {
+            Budget alone = new Budget(time);
+            alone.add(entry.options().settings().get(Setting.TIME_LIMIT), entry.isSimulated(), Budget.Before.FINE);
+            if (matrix != null
+                    && entry.runs().isEmpty()
+                    && alone.next(Duration.ZERO).isEmpty()) {
+                console.line("UNKNOWN  --budget " + budget + " is too short to ever run " + entry.name());
+                code = ExitCode.UNKNOWN;
+            }
+        }
+        return code;
     }
 
     private static int code(Night night, @Nullable Night before, boolean onlyNew) {

@@ -109,6 +109,21 @@ class NightlyCommandTest {
     }
 
     @Test
+    void a_line_that_can_never_fit_into_the_budget_does_not_pass() throws IOException {
+        Path matrix = Files.writeString(folder.resolve("long.txt"), """
+                --system single-leader --time-limit 2 --seed 1 --expect valid
+                --system etcd --time-limit 1h --expect valid
+                """);
+        Terminal.Ended ended = Terminal.run(
+                "nightly", "--matrix", matrix.toString(), "--budget", "1m", "--results", folder.toString());
+
+        assertThat(ended.out())
+                .anyMatch(line -> line.contains("0 failed, 1 passed"))
+                .contains("UNKNOWN  --budget 1m is too short to ever run --system etcd --time-limit 1h");
+        assertThat(ended.code()).isEqualTo(ExitCode.UNKNOWN);
+    }
+
+    @Test
     void who_asks_for_new_failures_alone_is_told_of_each_once() throws IOException {
         assertThat(night("11s", "--fail-on", "new")).isEqualTo(ExitCode.INVALID);
         assertThat(night("11s", "--fail-on", "new")).isEqualTo(ExitCode.VALID);
