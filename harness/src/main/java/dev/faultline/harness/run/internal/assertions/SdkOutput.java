@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.assertions;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -28,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class SdkOutput {
     private static final Pattern LINE = Pattern.compile(
             "([\\w.-]+)" + AssertionCollector.SEPARATOR + "(\\S+) (-?\\d{1,18}) \uFEFF?(.*)", Pattern.DOTALL);
-    private static final ObjectReader JSON =
-            JsonMappers.JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader JSON = JsonMappers.JSON
+            .reader()
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS);
     private static final Comparator<CheckRecord> BY_TIME =
             Comparator.comparingLong(record -> Objects.requireNonNullElse(record.to(), -1L));
 

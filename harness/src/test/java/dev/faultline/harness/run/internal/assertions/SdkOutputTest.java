@@ -61,6 +61,11 @@ class SdkOutputTest {
     }
 
     @Test
+    void details_may_hold_the_nan_that_python_writes() {
+        assertThat(summary(PLAIN, FAILURE.replace("43", "NaN"))).startsWith("x ALWAYS FALSE");
+    }
+
+    @Test
     void the_earliest_failure_is_kept_whatever_follows_it() {
         assertThat(read(PLAIN, FAILURE.replace(" 150 ", " 900 "), FAILURE, PASS, "damaged"))
                 .startsWith(CheckRecord.reported(
