@@ -68,8 +68,8 @@ class KubernetesIT {
 
     @Test
     @Tag("slow")
-    void a_local_load_and_a_check_in_a_pod_need_no_client(@TempDir Path folder) throws Exception {
-        Path settings = Files.writeString(folder.resolve("faultline.yaml"), """
+    void a_local_load_and_a_check_in_a_pod_need_no_client() throws Exception {
+        Path settings = Files.writeString(results.resolve("faultline.yaml"), """
                 port: 2379
                 peer-ports: [2380]
                 load:
