@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.image.Systems;
+import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.junit.ChaosContainers;
 import dev.faultline.harness.junit.ChaosRun;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -158,6 +160,18 @@ class ChaosContainersIT {
         assertThat(db.getLogs()).contains("Received SIGTERM");
         assertThat(idle.execInContainer("redis-cli", "-h", "db", "ping").getStdout())
                 .contains("PONG");
+    }
+
+    @Test
+    void each_line_of_a_log_has_the_time_from_docker() throws Exception {
+        Path logs = setTest(5, "kill@db").run().folder().path().resolve("node logs");
+
+        try (Stream<Path> files = Files.walk(logs)) {
+            Path log = files.filter(Files::isRegularFile).sorted().findFirst().orElseThrow();
+            List<String> times = Files.readAllLines(TimedLog.timesOf(log).orElseThrow());
+            assertThat(times).hasSameSizeAs(Files.readAllLines(log)).startsWith("");
+            assertThat(times.stream().skip(1)).isNotEmpty().allMatch(time -> time.matches("\\d{16}"));
+        }
     }
 
     @Test

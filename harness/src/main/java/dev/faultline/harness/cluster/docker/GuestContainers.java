@@ -11,6 +11,8 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.FollowedLog;
+import dev.faultline.harness.cluster.internal.GuestLog;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;

@@ -11,6 +11,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.internal.GuestLog;
 import dev.faultline.harness.internal.LogText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,14 +1,15 @@
 package dev.faultline.harness.junit.internal;
 
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.model.Frame;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.FollowedLog;
+import dev.faultline.harness.cluster.internal.GuestLog;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
-import dev.faultline.harness.internal.LineSplitter;
+import dev.faultline.harness.internal.StampedLine;
+import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.HasClock;
 import dev.faultline.harness.system.KeepsLog;
@@ -182,37 +183,15 @@ public final class AttachedSystem
     @Override
     public void copyLog(Cluster cluster, Node node, int lines, OutputStream to) throws IOException {
         // A server may log nothing during a run, and an empty file would mean that the log could not be collected.
-        to.write("Faultline left out the lines from before this run.\n".getBytes(StandardCharsets.UTF_8));
-        try (Copy copy = on(node).log()
-                .withSince(baseline(node).epochSecond())
-                .withTail(lines)
-                .exec(new Copy(to))) {
-            copy.awaitCompletion();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a log was copied", e);
-        }
+        StampedLine header = new StampedLine(null, "Faultline left out the lines from before this run.\n");
+        TimedLog.writeLine(to, header, StandardCharsets.UTF_8);
+        GuestLog.copy(on(node).log().withSince(baseline(node).epochSecond()), lines, to);
     }
 
     @Override
     public Runnable followLog(Cluster cluster, Node node, Consumer<String> lines) {
-        return on(node).log().withTail(0).withFollowStream(true).exec(new Copy(new LineSplitter(lines)))::onComplete;
-    }
-
-    private static final class Copy extends ResultCallback.Adapter<Frame> {
-        private final OutputStream to;
-
-        Copy(OutputStream to) {
-            this.to = to;
-        }
-
-        @Override
-        public void onNext(Frame frame) {
-            try {
-                to.write(frame.getPayload());
-            } catch (IOException e) {
-                onError(e);
-            }
-        }
+        FollowedLog log = new FollowedLog(on(node).container().getDockerClient(), lines);
+        log.attach(on(node).info().getId());
+        return log::detach;
     }
 }

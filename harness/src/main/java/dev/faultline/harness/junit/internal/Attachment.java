@@ -134,11 +134,7 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
     }
 
     LogContainerCmd log() {
-        return container
-                .getDockerClient()
-                .logContainerCmd(info.getId())
-                .withStdOut(true)
-                .withStdErr(true);
+        return container.getDockerClient().logContainerCmd(info.getId());
     }
 
     /** A filter of {@code ss} for the published ports. No socket has port 0. */

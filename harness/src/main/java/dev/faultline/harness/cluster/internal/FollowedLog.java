@@ -1,4 +1,4 @@
-package dev.faultline.harness.cluster.docker;
+package dev.faultline.harness.cluster.internal;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The new lines of a container's output. The engine ends the stream when the container stops, so each start needs a new one. */
-final class FollowedLog {
+public final class FollowedLog {
     /** More than a system writes between its start and the request for its log. */
     private static final int LINES_BACK = 500;
 
@@ -25,18 +25,18 @@ final class FollowedLog {
     private final Consumer<String> lines;
     private @Nullable Output output;
 
-    FollowedLog(DockerClient client, Consumer<String> lines) {
+    public FollowedLog(DockerClient client, Consumer<String> lines) {
         this.client = client;
         this.lines = lines;
     }
 
     /** Follows a running container from now on. */
-    synchronized void attach(String container) {
+    public synchronized void attach(String container) {
         output = request(container).withTail(0).exec(new Output(lines));
     }
 
     /** Follows a container that was just started, from its first line since that start. */
-    synchronized void restarted(String container) {
+    public synchronized void restarted(String container) {
         detach();
         OffsetDateTime start = OffsetDateTime.parse(Objects.requireNonNull(
                 client.inspectContainerCmd(container).exec().getState().getStartedAt()));
@@ -64,7 +64,7 @@ final class FollowedLog {
         }
     }
 
-    synchronized void detach() {
+    public synchronized void detach() {
         try {
             if (output != null) {
                 output.close();

@@ -1,7 +1,8 @@
-package dev.faultline.harness.cluster.docker;
+package dev.faultline.harness.cluster.internal;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.LogContainerCmd;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
@@ -16,22 +17,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the output of an application container from Docker. */
-final class GuestLog {
+public final class GuestLog {
     private static final LogConfig BOUNDED =
             new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "32m", "max-file", "2"));
 
     private GuestLog() {}
 
     /** Limits the log's size, because many container runtimes otherwise keep all output until the disk is full. */
-    static void bound(HostConfig guest) {
+    public static void bound(HostConfig guest) {
         if (guest.getLogConfig() == null) {
             guest.withLogConfig(BOUNDED);
         }
     }
 
-    static void copy(DockerClient client, String container, int lines, OutputStream to) throws IOException {
-        try (Copy copy = client.logContainerCmd(container)
-                .withStdOut(true)
+    public static void copy(DockerClient client, String container, int lines, OutputStream to) throws IOException {
+        copy(client.logContainerCmd(container), lines, to);
+    }
+
+    /** Copies the last lines of those that the request selects. */
+    public static void copy(LogContainerCmd request, int lines, OutputStream to) throws IOException {
+        try (Copy copy = request.withStdOut(true)
                 .withStdErr(true)
                 .withTail(lines)
                 .withTimestamps(to instanceof TimedLog)
