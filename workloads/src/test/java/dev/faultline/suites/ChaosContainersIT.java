@@ -253,5 +253,10 @@ class ChaosContainersIT {
         assertThatThrownBy(setTest(5, "disk")::run).hasMessageContaining("must be mounted before");
         send("APPEND set ,1");
         assertThatThrownBy(setTest(5, "kill")::run).hasMessageContaining("must be empty");
+        Thread inTransaction = Thread.currentThread();
+        Sets uncommitted =
+                Sets.of(id -> {}, () -> Thread.currentThread().equals(inTransaction) ? List.<Long>of() : List.of(1L));
+        assertThatThrownBy(brief(CHAOS.test(new GrowOnlySet(), uncommitted), 5, "kill@db")::run)
+                .hasMessageContainingAll("must be empty", "@Transactional");
     }
 }

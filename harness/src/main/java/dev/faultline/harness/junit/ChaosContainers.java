@@ -6,6 +6,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Write;
 import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Images;
+import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.junit.internal.AttachedCluster;
 import dev.faultline.harness.junit.internal.AttachedSystem;
 import dev.faultline.harness.junit.internal.Attachments;
@@ -14,8 +15,13 @@ import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -34,6 +40,9 @@ import org.testcontainers.containers.GenericContainer;
  */
 public final class ChaosContainers {
     private static final List<String> FAULTS = List.of("kill", "pause", "partition", "slow", "connection");
+    private static final Duration TO_READ = Duration.ofSeconds(60);
+    private static final String UNCOMMITTED =
+            "; if the test has an open transaction, as with @Transactional, commit it";
 
     private final Attachments containers = new Attachments(ChaosContainers::images);
 
@@ -92,19 +101,26 @@ public final class ChaosContainers {
         return run;
     }
 
-    /** An element of an earlier test would count as invented, or would hide the loss of an equal one. */
+    /**
+     * An element of an earlier test would count as invented, or would hide the loss of an equal one. Another thread reads
+     * the set, because the load does not see what the test's thread has deleted in an open transaction.
+     */
     private static void requireEmpty(Sets set) throws InterruptedException {
-        int size;
+        FutureTask<Integer> read = new FutureTask<>(() -> set.read().size());
+        Daemons.create("first-read", read).start();
         try {
-            size = set.read().size();
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException("the application cannot read its set before any fault: " + e, e);
-        }
-        if (size > 0) {
+            int size = read.get(TO_READ.toSeconds(), TimeUnit.SECONDS);
+            if (size > 0) {
+                throw new IllegalStateException("the set must be empty at first, but its size is " + size
+                        + ": delete the data of earlier tests" + UNCOMMITTED);
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the application cannot read its set before any fault: " + e.getCause(), e);
+        } catch (TimeoutException e) {
             throw new IllegalStateException(
-                    "the set must be empty at first, but its size is " + size + ": delete the data of earlier tests");
+                    "the application did not read its set within " + TO_READ.toSeconds() + " s" + UNCOMMITTED, e);
+        } finally {
+            read.cancel(true);
         }
     }
 }
