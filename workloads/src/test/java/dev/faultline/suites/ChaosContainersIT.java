@@ -78,7 +78,7 @@ class ChaosContainersIT {
                 .node(Optional.of("redis"));
         network = Network.newNetwork();
         db = redis(CHAOS, "db").withNetwork(network).withNetworkAliases("db");
-        idle = redis(CHAOS, "idle").withNetwork(network);
+        idle = redis(CHAOS, "idle").withNetwork(network).withNetworkAliases("idle");
         idle.start();
         db.start();
     }
@@ -172,6 +172,34 @@ class ChaosContainersIT {
             assertThat(times).hasSameSizeAs(Files.readAllLines(log)).startsWith("");
             assertThat(times.stream().skip(1)).isNotEmpty().allMatch(time -> time.matches("\\d{16}"));
         }
+    }
+
+    @Test
+    void a_fault_between_containers_hits_a_port_that_is_not_exposed() throws Exception {
+        idle.execInContainer(
+                "timeout",
+                "30",
+                "sh",
+                "-c",
+                "redis-server --port 7000 --protected-mode no --daemonize yes; until redis-cli -p 7000 ping; do sleep 0.1; done");
+        send("SET key value");
+        AtomicInteger broken = new AtomicInteger();
+        AtomicInteger copied = new AtomicInteger();
+        Chaos copying = CHAOS.test(id -> {
+            try {
+                send("MIGRATE idle 7000 key 0 1000 COPY REPLACE");
+                copied.incrementAndGet();
+            } catch (IOException e) {
+                broken.incrementAndGet();
+                throw e;
+            }
+        });
+
+        brief(copying, 6, "connection:reset@idle/db")
+                .sometimes("it copies", () -> copied.get() > 0)
+                .run();
+
+        assertThat(broken).hasValueGreaterThan(5);
     }
 
     @Test

@@ -191,6 +191,11 @@ public final class ProxiedNetwork extends ProbedNetwork
                 .containsAll(drops(cut, ALL_PACKETS).getOrDefault(name, Set.of()));
     }
 
+    /** Makes the other nodes' new connections to these ports of a node pass proxies too. */
+    public synchronized void addPeerPorts(Node peer, List<Integer> ports) {
+        nodes.stream().filter(node -> !node.name().equals(peer.name())).forEach(node -> node.addPorts(peer, ports));
+    }
+
     /** Resets the connections between nodes that are older than the proxies, so that the system opens them again. */
     public void resetBypasses() {
         AllAtOnce.each(nodes, ProxiedNode::resetBypasses);

@@ -122,13 +122,19 @@ final class ProxiedNode {
 
     /** Adds the proxies, the rules and the probe target for a new peer. */
     void addPeer(Node peer) {
-        List<ProxyPlan.Spec> added = planPeer(peer);
-        proxies.create(added);
-        restore(Rules.redirects(added, gateway));
+        addPorts(peer, peer.portsOr(ports).peer());
         onNode(() -> {
             probe.addPeer(peer.address());
             return peer;
         });
+    }
+
+    void addPorts(Node peer, List<Integer> peerPorts) {
+        List<ProxyPlan.Spec> added = plan.addPeer(peer.name(), peer.address(), peerPorts);
+        if (!added.isEmpty()) {
+            proxies.create(added);
+            restore(Rules.redirects(added, gateway));
+        }
     }
 
     /** Points the proxies, the probe and the active faults at the new addresses of some peers, which are given by peer. */

@@ -93,9 +93,10 @@ final class ProxyPlan {
         return addPeer(peer, address, peerPorts);
     }
 
-    /** The proxies that lead to these ports of one more peer. */
+    /** The proxies that lead to these ports of a peer, except for those that are already planned. */
     List<Spec> addPeer(String peer, String address, List<Integer> ports) {
         List<Spec> added = withProbe(ports).stream()
+                .filter(port -> toPeer(peer).stream().noneMatch(spec -> spec.port() == port))
                 .map(port -> new Spec(peer + "-" + port, nextListen(), port, address, peer))
                 .toList();
         specs.addAll(added);

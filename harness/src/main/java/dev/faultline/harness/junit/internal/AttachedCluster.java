@@ -93,6 +93,7 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
 
     @Override
     public Cluster provide(String run, int nodes, Ports ports) {
+        system.containers.forEach(each -> system.network.addPeerPorts(each.node(), each.peerPorts()));
         system.network.resetBypasses();
         for (Attachment each : system.containers) {
             List<String> clients =

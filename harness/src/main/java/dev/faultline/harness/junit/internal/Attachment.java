@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -146,11 +147,23 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
 
     /** The published ports on which the program listens. From outside, they all seem open while it is dead. */
     Set<String> openPorts() {
-        return shell.exec("ss", "-Hltn", portFilter())
+        return listening(portFilter()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The ports that other containers can connect to. They need not be published, as with Kafka's inner listeners. */
+    List<Integer> peerPorts() {
+        return listening("not ( src 127.0.0.0/8 or src [::1] )")
+                .map(Integer::valueOf)
+                .filter(port -> !ProxiedNetwork.TAKEN.contains(port))
+                .toList();
+    }
+
+    private Stream<String> listening(String filter) {
+        return shell.exec("ss", "-Hltne", filter)
                 .orThrow()
                 .lines()
-                .map(line -> line.split("\\s+", -1)[3].replaceFirst(".*:", ""))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .filter(line -> !line.contains(" uid:" + ProxiedNetwork.PROXY_USER + " "))
+                .map(line -> line.split("\\s+", -1)[3].replaceFirst(".*:", ""));
     }
 
     /** Keeps the connections from these addresses out of the client proxies, since they pass a proxy at their source. */
