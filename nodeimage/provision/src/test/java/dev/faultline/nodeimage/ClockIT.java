@@ -2,25 +2,30 @@ package dev.faultline.nodeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** One process's clock is moved, in the process, and no other's: etcd (Go, many threads), the shell (C) and this host. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClockIT {
     private static final Offset<Long> CLOSE = Offset.offset(5_000_000L);
     private static final long SECOND = 1_000_000_000L;
 
-    private static Containers containers;
-    private static String node;
-    private static String etcd;
-    private static String other;
+    private Nodes containers;
+    private String node;
+    private String etcd;
+    private String other;
+
+    Nodes start() {
+        return Containers.orSkip();
+    }
 
     @BeforeAll
-    static void aNodeOnWhichTwoProcessesRun() {
-        containers = Containers.orSkip();
+    void aNodeOnWhichTwoProcessesRun() {
+        containers = start();
         node = containers.node();
         containers.on(node, "etcd --data-dir /tmp/etcd > /tmp/etcd.log 2>&1 & echo $! > /tmp/pid");
         containers.on(node, "faultline-probe serve --self 127.0.0.1 --peers 127.0.0.1 --detach");
@@ -32,32 +37,33 @@ class ClockIT {
     private static final String ETCDCTL = "ETCDCTL_API=3 etcdctl --command-timeout=2s";
 
     @AfterAll
-    static void remove() {
+    void remove() {
         if (containers != null) {
             containers.close();
         }
     }
 
-    private static String clock(String command) {
+    private String clock(String command) {
         return containers.on(node, "faultline-clock " + command);
     }
 
     /** What the process sees minus what the host sees, in nanoseconds. */
-    private static long off(String pid) {
+    private long off(String pid) {
         return Long.parseLong(clock("read " + pid).split("\t")[2]);
     }
 
-    private static long hostOff() {
-        long there = new BigInteger(containers.on(node, "date +%s%N")).longValueExact();
-        return there - System.currentTimeMillis() * 1_000_000;
+    /** The kernel derives it from its wall clock, so it moves if that clock is set. */
+    private String bootTime() {
+        return containers.on(node, "grep btime /proc/stat");
     }
 
     @Test
     void a_bumped_process_is_off_by_that_and_nothing_else_is() {
+        String booted = bootTime();
         clock("bump " + etcd + " 60000");
         assertThat(off(etcd)).isCloseTo(60 * SECOND, CLOSE);
         assertThat(off(other)).isCloseTo(0L, CLOSE);
-        assertThat(hostOff()).isCloseTo(0L, Offset.offset(2 * SECOND));
+        assertThat(bootTime()).isEqualTo(booted);
 
         clock("bump " + etcd + " 60000");
         assertThat(off(etcd)).as("bumped again, to the same").isCloseTo(60 * SECOND, CLOSE);

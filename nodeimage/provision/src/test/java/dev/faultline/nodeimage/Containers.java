@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Assumptions;
  * Containers of one test class on the engine's default network. A container ends by itself after two minutes and is
  * then removed by the engine, so that a test that was killed leaves nothing.
  */
-final class Containers implements AutoCloseable {
+final class Containers implements Nodes {
 
     private static final String LIFETIME = "120";
 
@@ -41,14 +41,14 @@ final class Containers implements AutoCloseable {
         return new Containers(provisioner.provision(Progress.silent()));
     }
 
-    /** Starts a node without its sshd; returns the container's id. */
-    String node() {
+    @Override
+    public String node() {
         return start(
                 "--cap-add", "NET_ADMIN", "--cap-add", "SYS_PTRACE", "--entrypoint", "sleep", images.node(), LIFETIME);
     }
 
-    /** Starts a node on which a file system can be mounted, without its sshd. */
-    String nodeWithDisk() {
+    @Override
+    public String nodeWithDisk() {
         return start(
                 "--device",
                 "/dev/fuse",
@@ -91,17 +91,10 @@ final class Containers implements AutoCloseable {
         return docker("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}", container);
     }
 
-    /**
-     * Runs a shell line in a container and returns both its outputs in the order in which they were written; the line
-     * must succeed. They share one pipe there, since the engine's client may swap what comes by two.
-     */
-    String on(String container, String line) {
+    /** Both outputs share one pipe, since the engine's client may reorder what comes through two. */
+    @Override
+    public String on(String container, String line) {
         return docker("exec", container, "sh", "-c", "exec 2>&1\n" + line);
-    }
-
-    /** As {@link #on}, for a line that is expected to fail: both outputs and, last, the exit code. */
-    String tryOn(String container, String line) {
-        return on(container, "{ " + line + "; }; echo \"exit $?\"");
     }
 
     private static String docker(String... words) {

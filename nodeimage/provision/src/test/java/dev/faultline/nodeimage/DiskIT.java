@@ -10,24 +10,30 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** What a crash leaves of files on the mounted disk, by what was synced, and how the disk breaks. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiskIT {
-    private static Containers containers;
-    private static String node;
+    private Nodes containers;
+    private String node;
 
-    @BeforeAll
-    static void aMountedDisk() {
-        containers = Containers.orSkip();
+    Nodes start() {
         if (!Files.exists(Path.of("/dev/fuse"))) {
             Assumptions.abort("SKIPPED: no /dev/fuse on this machine, so the disk is not tested");
         }
+        return Containers.orSkip();
+    }
+
+    @BeforeAll
+    void aMountedDisk() {
+        containers = start();
         node = containers.nodeWithDisk();
         on("faultline-disk mount /var/lib/store /data");
     }
 
     @AfterAll
-    static void remove() {
+    void remove() {
         if (containers != null) {
             containers.close();
         }
@@ -39,12 +45,12 @@ class DiskIT {
                 "faultline-disk traps 0 && faultline-disk clear && faultline-disk strict && rm -rf /data/* && faultline-disk sync");
     }
 
-    private static String on(String line) {
+    private String on(String line) {
         return containers.on(node, line);
     }
 
     /** What is left after these lines and a crash: each file with its content. */
-    private static String left(String lines) {
+    private String left(String lines) {
         return on("cd /data && " + lines + " && cd / && faultline-disk lose > /tmp/lost && " + DUMP);
     }
 
@@ -224,7 +230,7 @@ class DiskIT {
     }
 
     /** Runs the lines in the background until a trap springs, then the reaction. Returns the trap's report and the lines' exit code. */
-    private static String trapped(String trap, String lines, String reaction) {
+    private String trapped(String trap, String lines, String reaction) {
         return on("cd /data && faultline-disk traps 60000 1 " + trap + " && { sh -c '" + lines
                 + "' 2>/dev/null & } && faultline-disk watch 20000 60000 1 " + trap + " && cd / && " + reaction
                 + " > /dev/null; wait $! 2>/dev/null && echo done || echo failed");

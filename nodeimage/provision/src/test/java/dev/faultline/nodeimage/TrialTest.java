@@ -95,10 +95,11 @@ class TrialTest {
 
     @Test
     void on_other_processors_the_stand_in_for_the_clock_helper_says_why() throws Exception {
-        command("uname", "echo aarch64");
+        command("uname", "echo s390x");
         command("faultline-clock", Files.readString(resource("clock/refusal")));
         assertThat(trial())
-                .containsEntry("clock", "no faultline-clock: clocks can be moved on x86_64 only, this is aarch64");
+                .containsEntry(
+                        "clock", "no faultline-clock: clocks can be moved on x86_64 and arm64 only, this is s390x");
     }
 
     @Test

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class Abilities {
-    /** Docker's name for the only architecture that supports clock faults. */
-    private static final String X86_64 = "amd64";
+    /** Docker's names for the architectures that support clock faults. */
+    private static final List<String> WITH_CLOCK = List.of("amd64", "arm64");
 
     private static final Abilities HERE = new Abilities(new LocalMachine());
 
@@ -59,10 +59,12 @@ public final class Abilities {
     }
 
     private Map<Ability, String> byProcessor() {
-        String processor = new Docker(machine).processor().orElse(X86_64);
-        return processor.equals(X86_64)
-                ? Map.of()
-                : Map.of(Ability.CLOCK, "clock faults need x86_64, but this machine is " + processor);
+        return new Docker(machine)
+                .processor()
+                .filter(processor -> !WITH_CLOCK.contains(processor))
+                .map(processor ->
+                        Map.of(Ability.CLOCK, "clock faults need x86_64 or arm64, but this machine is " + processor))
+                .orElse(Map.of());
     }
 
     /** The newest node image, which the engine lists first. */

@@ -80,7 +80,7 @@ enum Ability {
         if (said.equals(NO_RESULT)) {
             return "check that `docker run` shows the output of a container";
         }
-        return this == CLOCK && said.contains("x86_64") ? "use a machine with an x86_64 processor" : advice;
+        return this == CLOCK && said.contains("x86_64") ? "use a machine with an x86_64 or arm64 processor" : advice;
     }
 
     static String orAvoid(String advice, List<String> faults) {

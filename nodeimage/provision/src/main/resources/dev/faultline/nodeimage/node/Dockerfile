@@ -13,11 +13,11 @@ RUN gcc -std=gnu11 -O2 -Wall -Wextra -Werror -static -pthread -o /faultline-prob
  && strip /faultline-probe \
  && /faultline-probe now
 COPY clock /src/clock
-RUN if [ "$(uname -m)" = x86_64 ]; then \
-      gcc -std=gnu11 -O2 -Wall -Wextra -Werror -static -o /faultline-clock /src/clock/*.c /src/clock/*.S \
+RUN cd /src/clock && if [ -f "$(uname -m).S" ]; then \
+      gcc -std=gnu11 -O2 -Wall -Wextra -Werror -static -o /faultline-clock main.c call.c family.c target.c vdso.c "$(uname -m)".[cS] \
       && strip /faultline-clock; \
     else \
-      cp /src/clock/refusal /faultline-clock && chmod 755 /faultline-clock; \
+      cp refusal /faultline-clock && chmod 755 /faultline-clock; \
     fi
 COPY disk /src/disk
 RUN gcc -std=gnu11 -O2 -Wall -Wextra -Werror -Wno-format-truncation -static -pthread $(pkg-config --cflags fuse3) \

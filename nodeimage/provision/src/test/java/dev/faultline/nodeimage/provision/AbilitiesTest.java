@@ -27,10 +27,14 @@ class AbilitiesTest {
 
     @Test
     void faults_that_need_what_is_not_there_are_told_with_the_reason_and_with_what_helps() {
-        machine.on("docker run", trial("destroy no nothing is destroyed", "clock no x86_64 only, this is aarch64"));
+        machine.on(
+                "docker run",
+                trial("destroy no nothing is destroyed", "clock no x86_64 and arm64 only, this is s390x"));
         assertThat(lacking(machine))
                 .containsOnlyKeys("clock", "connection/reset", "connection/reset-client")
-                .containsEntry("clock", "x86_64 only, this is aarch64; use a machine with an x86_64 processor");
+                .containsEntry(
+                        "clock",
+                        "x86_64 and arm64 only, this is s390x; use a machine with an x86_64 or arm64 processor");
     }
 
     /** As Docker answers a container that asks for a device that the machine does not have. */
@@ -55,7 +59,7 @@ class AbilitiesTest {
 
     @Test
     void only_what_is_asked_about_is_told_and_nothing_is_tried_for_what_needs_nothing() {
-        machine.on("docker run", trial("disk no fuse", "clock no x86_64 only, this is aarch64"));
+        machine.on("docker run", trial("disk no fuse", "clock no x86_64 and arm64 only, this is s390x"));
         Abilities abilities = new Abilities(machine);
         assertThat(abilities.lacking(List.of("partition", "kill"))).isEmpty();
         assertThat(machine.lines()).isEmpty();
@@ -74,8 +78,10 @@ class AbilitiesTest {
 
     @Test
     void the_processor_is_known_before_there_is_any_image() {
-        machine.on("docker image ls", says("")).on("docker version", says("arm64\n"));
+        machine.on("docker image ls", says("")).on("docker version", says("s390x\n"));
         assertThat(lacking(machine)).containsOnlyKeys("clock");
+        machine.on("docker version", says("arm64\n"));
+        assertThat(lacking(machine)).isEmpty();
         machine.on("docker version", says("amd64\n"));
         assertThat(lacking(machine)).isEmpty();
     }

@@ -6,7 +6,6 @@
 #include <signal.h>
 #include <string.h>
 #include <sys/ptrace.h>
-#include <sys/user.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -27,31 +26,23 @@ static int64_t run(pid_t id, uint64_t result) {
     ptrace(PTRACE_CONT, id, 0, 0);
     if (waitpid(id, &status, __WALL) != id || !WIFSTOPPED(status)) give_up("the process ended while it was asked");
     ptrace(PTRACE_SETSIGMASK, id, sizeof mask, &mask);
-    struct user_regs_struct registers;
-    if (WSTOPSIG(status) != SIGSEGV || ptrace(PTRACE_GETREGS, id, 0, &registers) || registers.rip != 0) return -1;
-    if (registers.rax != 0 || !target_read(result, &seen, sizeof seen)) return -1;
+    struct position at;
+    if (WSTOPSIG(status) != SIGSEGV || !cpu_position(id, &at) || at.instruction != 0) return -1;
+    if (at.returned != 0 || !target_read(result, &seen, sizeof seen)) return -1;
     return (int64_t) seen.tv_sec * 1000000000 + seen.tv_nsec;
 }
 
-static int64_t ask(pid_t id, int64_t *host_ns, int64_t *within_ns) {
+static int64_t ask(struct thread *thread, int64_t *host_ns, int64_t *within_ns) {
     static unsigned char stack[SCRATCH];
-    struct user_regs_struct saved, call;
-    if (ptrace(PTRACE_GETREGS, id, 0, &saved)) return -1;
-    uint64_t scratch = ((saved.rsp - RED_ZONE) & ~(uint64_t) 15) - SCRATCH, result = scratch + SCRATCH - 64;
-    uint64_t nowhere = 0, top = result - 8;
-    if (!target_read(scratch, stack, SCRATCH) || !target_write(top, &nowhere, sizeof nowhere)) return -1;
-    call = saved;
-    call.rip = vdso_clock_gettime();
-    call.rdi = CLOCK_REALTIME;
-    call.rsi = result;
-    call.rsp = top;
-    call.orig_rax = ~0ull; /* else the kernel would repeat the system call in which the thread was stopped */
-    call.eflags &= ~0x400ull;
-    ptrace(PTRACE_SETREGS, id, 0, &call);
+    pid_t id = thread->id;
+    struct position at;
+    if (!cpu_save(thread) || !cpu_position(id, &at)) return -1;
+    uint64_t scratch = ((at.stack - RED_ZONE) & ~(uint64_t) 15) - SCRATCH, result = scratch + SCRATCH - 64;
+    if (!target_read(scratch, stack, SCRATCH) || !cpu_call(id, vdso_clock_gettime(), result)) return -1;
     int64_t before = realtime_ns();
     int64_t seen = run(id, result);
     int64_t after = realtime_ns();
-    if (!target_write(scratch, stack, SCRATCH) || ptrace(PTRACE_SETREGS, id, 0, &saved))
+    if (!target_write(scratch, stack, SCRATCH) || !cpu_restore(id))
         give_up("the process could not be put back as it was");
     *host_ns = before + (after - before) / 2;
     *within_ns = (after - before) / 2;
@@ -61,7 +52,7 @@ static int64_t ask(pid_t id, int64_t *host_ns, int64_t *within_ns) {
 int64_t call_realtime_ns(pid_t pid, int64_t *host_ns, int64_t *within_ns) {
     target_stop(pid);
     for (size_t i = 0; i < thread_count; i++) {
-        int64_t seen = threads[i].callable ? ask(threads[i].id, host_ns, within_ns) : -1;
+        int64_t seen = threads[i].callable ? ask(&threads[i], host_ns, within_ns) : -1;
         if (seen >= 0) {
             target_continue();
             return seen;

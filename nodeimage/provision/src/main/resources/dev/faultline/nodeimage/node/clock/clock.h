@@ -30,6 +30,7 @@ struct thread {
 extern struct thread threads[];
 extern size_t thread_count;
 void target_stop(pid_t pid);
+int target_await(struct thread *thread); /* waits until it stops, and records why; 0 if it has ended */
 void target_continue(void);
 int target_read(uint64_t address, void *to, size_t length);
 int target_write(uint64_t address, const void *from, size_t length);
@@ -45,5 +46,25 @@ uint64_t vdso_clock_gettime(void);
 
 /* call.c: the time as the target itself sees it. */
 int64_t call_realtime_ns(pid_t pid, int64_t *host_ns, int64_t *within_ns);
+
+/* x86_64.c or aarch64.c: what depends on the processor. The functions that return int return 0 if they fail. */
+enum { FUNCTIONS_MAX = 3, JUMP_MAX = 8 };
+struct time_function {
+    const char *name;          /* in the vDSO */
+    const unsigned char *stub; /* its replacement */
+};
+extern const struct time_function TIME_FUNCTIONS[]; /* clock_gettime comes first */
+extern const int FUNCTIONS;
+struct position {
+    uint64_t instruction, stack;
+    int returned; /* the result of a function that has just returned */
+};
+/* Encodes a jump from the start of this function, and returns its size. */
+size_t cpu_jump(const unsigned char *function, int32_t distance, unsigned char jump[JUMP_MAX]);
+int cpu_position(pid_t id, struct position *position);
+int cpu_save(struct thread *thread); /* keeps the registers of one thread for cpu_restore */
+/* Prepares function(CLOCK_REALTIME, result), with the stack below the result and the return address 0. */
+int cpu_call(pid_t id, uint64_t function, uint64_t result);
+int cpu_restore(pid_t id);
 
 #endif

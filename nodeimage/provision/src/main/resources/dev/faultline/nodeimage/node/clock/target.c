@@ -24,6 +24,14 @@ static int known(pid_t id) {
     return 0;
 }
 
+int target_await(struct thread *thread) {
+    int status;
+    if (waitpid(thread->id, &status, __WALL) != thread->id || !WIFSTOPPED(status)) return 0;
+    thread->callable = status >> 16 == PTRACE_EVENT_STOP && WSTOPSIG(status) == SIGTRAP;
+    thread->signal = status >> 16 == 0 ? WSTOPSIG(status) : 0;
+    return 1;
+}
+
 /* A thread that ends in between is no thread of ours to stop. */
 static int stop(pid_t pid, pid_t id) {
     if (ptrace(PTRACE_SEIZE, id, 0, 0)) {
@@ -33,16 +41,14 @@ static int stop(pid_t pid, pid_t id) {
         die(FAILED, "process %d may not be traced: %s", pid, strerror(why));
     }
     ptrace(PTRACE_INTERRUPT, id, 0, 0);
-    int status;
-    if (waitpid(id, &status, __WALL) != id || !WIFSTOPPED(status)) return 0;
-    int for_us = status >> 16 == PTRACE_EVENT_STOP && WSTOPSIG(status) == SIGTRAP;
-    int signal = status >> 16 == 0 ? WSTOPSIG(status) : 0;
+    struct thread thread = {.id = id};
+    if (!target_await(&thread)) return 0;
     if (thread_count == THREADS_MAX) {
-        ptrace(PTRACE_DETACH, id, 0, signal);
+        ptrace(PTRACE_DETACH, id, 0, thread.signal);
         target_continue();
         die(FAILED, "process %d has more than %d threads", pid, THREADS_MAX);
     }
-    threads[thread_count++] = (struct thread) {id, signal, for_us};
+    threads[thread_count++] = thread;
     return 1;
 }
 

@@ -8,21 +8,23 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/auxv.h>
-#include <sys/ptrace.h>
-#include <sys/user.h>
 #include <unistd.h>
 
-enum { FUNCTIONS = 3, JUMP = 5, TRIES = 500, PAUSE_US = 1000, STACK_LOOK = 16384 };
+enum { TRIES = 500, PAUSE_US = 1000, STACK_LOOK = 16384 };
 
-extern const unsigned char stub_begin[], stub_skew[], stub_saved[], stub_code[], stub_clock_gettime[],
-    stub_gettimeofday[], stub_time[], stub_end[];
-
-static const char *const NAMES[FUNCTIONS] = {"__vdso_clock_gettime", "__vdso_gettimeofday", "__vdso_time"};
-static const unsigned char *const STUBS[FUNCTIONS] = {stub_clock_gettime, stub_gettimeofday, stub_time};
+extern const unsigned char stub_begin[], stub_skew[], stub_saved[], stub_code[], stub_end[];
 
 static const unsigned char *own;     /* this program's vDSO, the same image as every other's of this kernel, unpatched */
 static uint64_t begin, length, room; /* the target's, and where its stub goes, relative to begin */
-static uint64_t functions[FUNCTIONS];
+static uint64_t functions[FUNCTIONS_MAX];
+static unsigned char jumps[FUNCTIONS_MAX][JUMP_MAX]; /* from each function to its stub */
+static size_t jump_sizes[FUNCTIONS_MAX];
+
+static void plan_jump(int f, const Elf64_Sym *symbol) {
+    int32_t distance = (int32_t) (room + (TIME_FUNCTIONS[f].stub - stub_begin) - symbol->st_value);
+    jump_sizes[f] = cpu_jump(own + symbol->st_value, distance, jumps[f]);
+    if (symbol->st_size >= jump_sizes[f]) functions[f] = symbol->st_value;
+}
 
 static int find_functions(void) {
     const Elf64_Ehdr *file = (const void *) own;
@@ -33,8 +35,7 @@ static int find_functions(void) {
         const char *names = (const char *) own + sections[sections[i].sh_link].sh_offset;
         for (size_t k = 0; k < sections[i].sh_size / sizeof *symbols; k++)
             for (int f = 0; f < FUNCTIONS; f++)
-                if (symbols[k].st_size >= JUMP && !strcmp(names + symbols[k].st_name, NAMES[f]))
-                    functions[f] = symbols[k].st_value;
+                if (!strcmp(names + symbols[k].st_name, TIME_FUNCTIONS[f].name)) plan_jump(f, &symbols[k]);
     }
     for (int f = 0; f < FUNCTIONS; f++)
         if (!functions[f]) return 0;
@@ -48,9 +49,10 @@ const char *vdso_find(pid_t pid, int *code) {
     FILE *maps = fopen(path, "re");
     if (!maps) die(NO_PROCESS, "no process %d", pid);
     uint64_t end = 0;
-    int mapped = 0;
+    int mapped = 0, translated = 0;
     while (fgets(line, sizeof line, maps)) {
         mapped = 1;
+        translated |= strstr(line, "/rosetta\n") != NULL;
         if (strstr(line, "[vdso]")) sscanf(line, "%lx-%lx", &begin, &end);
     }
     fclose(maps);
@@ -58,13 +60,15 @@ const char *vdso_find(pid_t pid, int *code) {
         *code = NO_PROCESS;
         return "the process has ended";
     }
+    /* The proof would call the patched vDSO, but the translated program is not known to. */
+    if (translated) return "the process runs under Rosetta; use an image for arm64";
     own = (const unsigned char *) getauxval(AT_SYSINFO_EHDR);
     if (!own || !end) return "the process has no vDSO";
     length = end - begin;
-    if (!find_functions()) return "the kernel's vDSO has other functions than those that can be patched";
     uint64_t used = length;
     while (used && !own[used - 1]) used--;
     room = (used + 63) & ~(uint64_t) 63;
+    if (!find_functions()) return "the kernel's vDSO has other functions than those that can be patched";
     return room + (stub_end - stub_begin) > length ? "there is no room at the end of the vDSO" : NULL;
 }
 
@@ -73,7 +77,7 @@ uint64_t vdso_clock_gettime(void) { return begin + functions[0]; }
 /* Whether a thread that goes on at this address would run into the middle of a jump. */
 static int in_a_jump(uint64_t address) {
     for (int f = 0; f < FUNCTIONS; f++)
-        if (address > begin + functions[f] && address < begin + functions[f] + JUMP) return 1;
+        if (address > begin + functions[f] && address < begin + functions[f] + jump_sizes[f]) return 1;
     return 0;
 }
 
@@ -87,11 +91,10 @@ static int in_the_stub(uint64_t address) {
 static int anybody_in_the_way(void) {
     static uint64_t words[STACK_LOOK / 8];
     for (size_t i = 0; i < thread_count; i++) {
-        struct user_regs_struct registers;
-        if (ptrace(PTRACE_GETREGS, threads[i].id, 0, &registers)) return 1;
-        if (in_a_jump(registers.rip) || in_the_stub(registers.rip)) return 1;
+        struct position at;
+        if (!cpu_position(threads[i].id, &at) || in_a_jump(at.instruction) || in_the_stub(at.instruction)) return 1;
         size_t look = STACK_LOOK;
-        while (look >= 1024 && !target_read(registers.rsp, words, look)) look /= 2;
+        while (look >= 1024 && !target_read(at.stack, words, look)) look /= 2;
         for (size_t w = 0; look >= 1024 && w < look / 8; w++)
             if (in_a_jump(words[w])) return 1;
     }
@@ -121,9 +124,9 @@ static int patched(unsigned char *stub, size_t size) {
     for (size_t i = 0; i < size; i++)
         if (stub[i]) give_up("something else is at the end of the vDSO");
     for (int f = 0; f < FUNCTIONS; f++) {
-        unsigned char now[JUMP];
-        if (!target_read(begin + functions[f], now, JUMP)) give_up("the vDSO cannot be read");
-        if (memcmp(now, own + functions[f], JUMP)) give_up("something else has patched the vDSO");
+        unsigned char now[JUMP_MAX];
+        if (!target_read(begin + functions[f], now, jump_sizes[f])) give_up("the vDSO cannot be read");
+        if (memcmp(now, own + functions[f], jump_sizes[f])) give_up("something else has patched the vDSO");
     }
     return 0;
 }
@@ -134,16 +137,13 @@ void vdso_skew(pid_t pid, const struct skew *skew) {
     stop_outside(pid);
     if (!patched(stub, size)) {
         memcpy(stub, stub_begin, size);
-        for (int f = 0; f < FUNCTIONS; f++) memcpy(stub + (stub_saved - stub_begin) + 8 * f, own + functions[f], JUMP);
+        for (int f = 0; f < FUNCTIONS; f++)
+            memcpy(stub + (stub_saved - stub_begin) + 8 * f, own + functions[f], jump_sizes[f]);
     }
     memcpy(stub + (stub_skew - stub_begin), skew, sizeof *skew);
     if (!target_write(begin + room, stub, size)) give_up("the vDSO cannot be written");
-    for (int f = 0; f < FUNCTIONS; f++) {
-        unsigned char jump[JUMP] = {0xe9};
-        int32_t distance = (int32_t) ((room + (STUBS[f] - stub_begin)) - (functions[f] + JUMP));
-        memcpy(jump + 1, &distance, 4);
-        if (!target_write(begin + functions[f], jump, JUMP)) give_up("the vDSO cannot be written");
-    }
+    for (int f = 0; f < FUNCTIONS; f++)
+        if (!target_write(begin + functions[f], jumps[f], jump_sizes[f])) give_up("the vDSO cannot be written");
     target_continue();
 }
 
@@ -155,8 +155,9 @@ static int untouched(pid_t pid) {
     if (memory < 0) return 1;
     int same = 1;
     for (int f = 0; f < FUNCTIONS; f++) {
-        unsigned char now[JUMP];
-        same &= pread(memory, now, JUMP, (off_t) (begin + functions[f])) == JUMP && !memcmp(now, own + functions[f], JUMP);
+        unsigned char now[JUMP_MAX];
+        same &= pread(memory, now, jump_sizes[f], (off_t) (begin + functions[f])) == (ssize_t) jump_sizes[f]
+            && !memcmp(now, own + functions[f], jump_sizes[f]);
     }
     close(memory);
     return same;
@@ -170,7 +171,7 @@ void vdso_reset(pid_t pid) {
     stop_outside(pid);
     if (patched(stub, stub_end - stub_begin)) {
         for (int f = 0; f < FUNCTIONS; f++)
-            if (!target_write(begin + functions[f], stub + (stub_saved - stub_begin) + 8 * f, JUMP))
+            if (!target_write(begin + functions[f], stub + (stub_saved - stub_begin) + 8 * f, jump_sizes[f]))
                 give_up("the vDSO cannot be written");
         if (!target_write(begin + room + (stub_skew - stub_begin), &none, sizeof none))
             give_up("the vDSO cannot be written");
