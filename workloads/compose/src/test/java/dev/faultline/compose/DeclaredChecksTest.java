@@ -62,6 +62,10 @@ class DeclaredChecksTest {
             echo AssertionError: >&2; exit 1 |           | FAILED    | false
             echo ERROR: table >&2; exit 1    |           | FAILED    | true
             echo ERROR: table >&2            |           | NO_ANSWER | false
+            echo ECONNREFUSED >&2; exit 1    |           | NO_ANSWER | false
+            echo LOADING Redis is loading    | no-output | NO_ANSWER | false
+            echo LOADING 3                   | no-output | FALSE     | false
+            echo ERR unknown command         | output    | NO_ANSWER | false
             exit 2                           |           | NO_ANSWER | false
             """)
     void a_command_answers_only_if_it_ran(String command, String expect, Outcome outcome, boolean suspect)

@@ -21,6 +21,14 @@ import java.util.regex.Pattern;
 public record CommandProbe(UserCommand command, Optional<Boolean> expectsOutput) implements NamedCheck.Probe {
     private static final Pattern ERROR = Pattern.compile(
             "(?im)(?<!assertion)error(:| \\d)|fatal:|exception:|not found|no such|refused|denied|^curl: \\(");
+    /** Python, mysql and many others exit with code 1 when they cannot reach the data. */
+    private static final Pattern UNREACHED = Pattern.compile("(?i)connection (refused|reset)|ECONN(REFUSED|RESET)"
+            + "|(can't|cannot|could not|failed to) connect|lost connection|too many (clients|connections)"
+            + "|database is locked");
+    /** redis-cli prints an error as if it were the result, and exits with code 0. */
+    private static final Pattern REDIS_ERROR = Pattern.compile("ERR (unknown|wrong|syntax) |LOADING \\w+ is loading"
+            + "|BUSY \\w+ is busy|MOVED \\d+ \\S*:\\d|(MASTERDOWN|CLUSTERDOWN|TRYAGAIN|NOAUTH|NOPERM|WRONGTYPE) ");
+
     private static final Pattern HARMLESS = Pattern.compile("(?i)\\s*|.*\\b(warning|notice)\\b.*");
 
     @Override
@@ -35,6 +43,9 @@ public record CommandProbe(UserCommand command, Optional<Boolean> expectsOutput)
         String text = result.ok() && !output.isEmpty()
                 ? output
                 : "it exited with code " + result.exit() + (output.isEmpty() ? " and printed nothing" : ": " + output);
+        if (outcome == Outcome.NO_ANSWER && result.exit() == 1 && output.isEmpty()) {
+            text += "; if it ends with grep, append || true";
+        }
         return new Answer(
                 outcome,
                 text,
@@ -44,9 +55,13 @@ public record CommandProbe(UserCommand command, Optional<Boolean> expectsOutput)
     /** Pipelines and {@code psql -f} exit with code 0 after an error, which must not pass for an empty result. */
     private Outcome outcome(Shell.Result result) {
         if (!result.ok()) {
-            return result.exit() == 1 && expectsOutput.isEmpty() ? Outcome.FAILED : Outcome.NO_ANSWER;
+            boolean answered = result.exit() == 1
+                    && expectsOutput.isEmpty()
+                    && !UNREACHED.matcher(result.err()).find();
+            return answered ? Outcome.FAILED : Outcome.NO_ANSWER;
         }
-        if (ERROR.matcher(result.err()).find()) {
+        if (ERROR.matcher(result.err()).find()
+                || REDIS_ERROR.matcher(result.out()).lookingAt()) {
             return Outcome.NO_ANSWER;
         }
         if (expectsOutput.isEmpty()) {
