@@ -136,7 +136,9 @@ final class PortableFile {
 
     private String inCommand(TextValue value, String word) {
         Optional<Path> path = existing(value, word)
-                .filter(found -> Files.isRegularFile(found) || word.contains("/"))
+                .filter(found -> Files.isRegularFile(found)
+                        || word.contains("/")
+                        || (value.path().contains("local") && !word.matches("\\.+")))
                 .filter(found ->
                         !word.matches("[/~].*") || (found.startsWith(directory) && Files.isRegularFile(found)));
         path.map(this::relative).ifPresent(paths::add);

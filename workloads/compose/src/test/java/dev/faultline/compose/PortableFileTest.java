@@ -63,6 +63,16 @@ class PortableFileTest {
     }
 
     @Test
+    void the_directory_that_a_local_load_names_is_listed() throws IOException {
+        write("shop/tests/test_orders.py", "");
+        ComposeInputs inputs = inputs("""
+            services: {app: {image: app}}
+            x-faultline: {port: 80, load: {users: {run: {local: pytest tests}}}}
+            """, Map.of());
+        assertThat(inputs.paths()).containsExactly("./tests");
+    }
+
+    @Test
     void secrets_become_variables_that_restore_the_same_system() throws IOException {
         write("shop/.env", "API_TOKEN=Pk1-from-dot-env");
         ComposeInputs inputs = inputs("""
