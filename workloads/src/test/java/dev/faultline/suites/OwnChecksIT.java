@@ -141,6 +141,20 @@ class OwnChecksIT {
     }
 
     @Test
+    void a_load_that_never_gets_its_reply_is_unknown_and_keeps_its_output() throws IOException, InterruptedException {
+        Harness run = run(2, """
+                x-faultline:
+                  load:
+                    shoppers:
+                      in: tests
+                      run: python3 -m pytest; bash -c 'exec 3<>/dev/tcp/{host}/{port}; printf GET >&3; cat <&3'
+                """, "--faults=none", SHORT_WAITS);
+
+        assertThat(run.verdict().sentence()).contains("was still waiting for a reply");
+        assertThat(run.folder().path().resolve("own-load-1.log")).content().contains("1 passed", "was stopped");
+    }
+
+    @Test
     void a_misspelled_table_stops_the_test() throws IOException, InterruptedException {
         Harness run = run(254, """
                 x-faultline:

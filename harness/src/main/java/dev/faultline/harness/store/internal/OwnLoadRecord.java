@@ -33,6 +33,8 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
     public enum Ending {
         PASSED,
         FAILED,
+        /** It sent nothing more, and kept waiting for a reply. */
+        HUNG,
         /** It kept running until Faultline stopped it, or the system did not recover. */
         STOPPED
     }

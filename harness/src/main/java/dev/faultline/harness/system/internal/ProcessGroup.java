@@ -46,9 +46,12 @@ final class ProcessGroup {
         Process process = builder.start();
         FutureTask<String> out = read(process.getInputStream());
         FutureTask<String> err = read(process.getErrorStream());
-        int exit;
+        int exit = TIMED_OUT;
+        boolean interrupted = false;
         try {
             exit = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS) ? process.exitValue() : TIMED_OUT;
+        } catch (InterruptedException e) {
+            interrupted = true; // The caller still gets the output so far.
         } finally {
             stop(process);
         }
@@ -57,6 +60,10 @@ final class ProcessGroup {
                     exit, out.get(SECONDS_TO_STOP, TimeUnit.SECONDS), err.get(SECONDS_TO_STOP, TimeUnit.SECONDS));
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("the command's output did not end, so it may have started a daemon", e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,23 @@ class ProcessGroupTest {
     void the_result_is_that_of_the_command_alone() throws Exception {
         assertThat(run("cat; echo $WORD; echo oops >&2; exit 3", 20))
                 .isEqualTo(new Shell.Result(3, "hello\n", "oops\n"));
+    }
+
+    @Test
+    void an_interrupted_command_keeps_its_output() throws Exception {
+        FutureTask<String> task = new FutureTask<>(
+                () -> run("echo begun; touch ready; sleep 60", 60).out() + Thread.interrupted());
+        Thread thread = new Thread(task);
+        thread.start();
+        assertThat(Await.until(
+                        Clock.system(),
+                        Duration.ofSeconds(20),
+                        Duration.ofMillis(20),
+                        () -> Files.exists(directory.resolve("ready"))))
+                .isTrue();
+        thread.interrupt();
+
+        assertThat(task.get()).isEqualTo("begun\ntrue");
     }
 
     @Test

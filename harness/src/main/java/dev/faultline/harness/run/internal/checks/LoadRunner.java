@@ -95,18 +95,15 @@ final class LoadRunner implements Participant {
 
     @Override
     public void beforeFinalReads(boolean recovered) {
-        AllAtOnce.each(loads, load -> {
-            if (recovered) {
-                load.finish(test.recoveryTime(), stopped);
-            }
-            load.stop();
-        });
-        loads.forEach(RepeatedCommand::killLeftovers);
+        if (recovered) {
+            AllAtOnce.each(loads, load -> load.finish(test.recoveryTime(), stopped));
+        }
+        stop();
     }
 
     @Override
     public void loadEnded(FaultsRecord faults, long origin) {
-        loads.forEach(RepeatedCommand::stop);
+        stop();
         store(origin);
     }
 
@@ -117,6 +114,12 @@ final class LoadRunner implements Participant {
 
     @Override
     public void beforeTearDown(Cluster cluster) {
+        stop();
+    }
+
+    /** Stopping one load kills the others in its container too. */
+    private void stop() {
+        loads.forEach(RepeatedCommand::stopRepeating);
         loads.forEach(RepeatedCommand::stop);
     }
 }

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -33,6 +35,7 @@ final class RepeatedCommand {
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedCommand.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration UNLIMITED = Duration.ofDays(365);
+    private static final Duration TO_EXIT = Duration.ofSeconds(3);
     private static final Duration TO_STOP = Duration.ofSeconds(30);
 
     /** A command that only ever exits with an error counts as working once it has run for at least this long. */
@@ -49,12 +52,15 @@ final class RepeatedCommand {
     private final Deque<Run> runs = new ConcurrentLinkedDeque<>();
     private final Deque<Sample> traffic = new ConcurrentLinkedDeque<>();
     private final List<TrafficMeter> meters = new ArrayList<>();
+    private final Map<String, Boolean> waitsFor = new ConcurrentHashMap<>();
     private final StringBuilder output = new StringBuilder();
     private final Thread thread = Daemons.create("faultline-own-load", this::repeat);
     private volatile long startedAt;
+    private volatile long sentAt = Long.MIN_VALUE;
     private volatile boolean unrunnable;
     private volatile boolean finishing;
     private volatile boolean stopping;
+    private boolean closed;
     private volatile Ending ending = Ending.STOPPED;
 
     RepeatedCommand(String name, UserCommand command, Field field, Path log) {
@@ -66,6 +72,10 @@ final class RepeatedCommand {
 
     void start() {
         Consumer<Sample> samples = sample -> {
+            waitsFor.put(sample.node(), sample.waiting());
+            if (sample.sent() > 0) {
+                sentAt = sample.from();
+            }
             if (sample.sent() > 0 || sample.waiting()) {
                 traffic.add(sample);
             }
@@ -91,12 +101,12 @@ final class RepeatedCommand {
             while (!stopping) {
                 startedAt = field.clock().nanos();
                 Shell.Result result = runOnce();
+                keep(result);
                 if (stopping) {
                     return;
                 }
                 runs.add(new Run(startedAt, field.clock().nanos(), result.ok(), result.summary(UNLIMITED)));
                 unrunnable = result.exit() == NOT_EXECUTABLE || result.exit() == NOT_FOUND;
-                keep(result);
                 if (finishing && result.ok()) {
                     ending = Ending.PASSED;
                     return;
@@ -118,8 +128,8 @@ final class RepeatedCommand {
     }
 
     private void keep(Shell.Result result) {
-        output.append(Secrets.mask(
-                result.out() + result.err() + "\n--- " + name + " exited with code " + result.exit() + "\n"));
+        output.append(Secrets.mask(result.out() + result.err() + "\n--- " + name
+                + (stopping ? " was stopped" : " exited with code " + result.exit()) + "\n"));
         output.delete(0, Math.max(0, output.length() - LOG_CHARS_MAX));
     }
 
@@ -138,16 +148,15 @@ final class RepeatedCommand {
         return !traffic.isEmpty();
     }
 
-    /** Waits until the command passes on the recovered system. One that has never exited may be endless, and is not awaited. */
+    /** Waits until the command passes on the recovered system. One that has never passed may be endless, so it only must not hang. */
     void finish(Duration recoveryTime, BooleanSupplier stopped) {
         finishing = true;
-        if (runs.isEmpty()) {
-            return;
-        }
         Clock clock = field.clock();
+        long began = clock.nanos();
+        BooleanSupplier hangs = () -> sentAt < began && waitsFor.containsValue(true);
         boolean finite = runs.stream().anyMatch(Run::ok);
         long longest =
-                runs.stream().mapToLong(run -> run.to() - run.from()).max().orElseThrow();
+                runs.stream().mapToLong(run -> run.to() - run.from()).max().orElse(0);
         long enough = finite ? 2 * longest : Math.max(SURVIVAL.toNanos(), 2 * longest);
         if (!Await.until(
                 clock,
@@ -155,29 +164,39 @@ final class RepeatedCommand {
                 PAUSE,
                 () -> ending == Ending.PASSED
                         || stopped.getAsBoolean()
-                        || (!finite && clock.nanos() - startedAt > enough))) {
-            ending = Ending.FAILED;
+                        || (!finite
+                                && !hangs.getAsBoolean()
+                                && (runs.isEmpty() || clock.nanos() - startedAt > enough)))) {
+            ending = hangs.getAsBoolean() ? Ending.HUNG : Ending.FAILED;
         }
     }
 
+    /** From now on, the command is not repeated and its exit code does not count. */
+    void stopRepeating() {
+        stopping = true;
+    }
+
     synchronized void stop() {
-        if (stopping) {
+        if (closed) {
             return;
         }
+        closed = true;
         stopping = true;
-        thread.interrupt();
         try {
+            if (!command.service().isEmpty()) {
+                // An interrupt would lose the output of a command in a container.
+                command.killLeftovers(field.cluster());
+                thread.join(TO_EXIT.toMillis());
+            }
+            thread.interrupt();
             thread.join(TO_STOP.toMillis());
             TextFiles.write(log, output.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            thread.interrupt();
             meters.forEach(TrafficMeter::close);
         }
-    }
-
-    void killLeftovers() {
-        command.killLeftovers(field.cluster());
     }
 
     Load record(long origin) {

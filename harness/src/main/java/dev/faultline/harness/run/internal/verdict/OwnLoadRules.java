@@ -25,6 +25,10 @@ final class OwnLoadRules {
             failure(load, run.faults())
                     .ifPresent(how -> results.add(
                             new Result.Doubt(Cause.LOAD_FAILED, "the load \"" + load.name() + "\" " + how)));
+            if (load.ending() == Ending.STOPPED) {
+                results.add(new Result.NotChecked(
+                        "whether the load \"" + load.name() + "\" passes after the recovery (it was still running)"));
+            }
         }
         if (loads.stream().allMatch(load -> load.traffic().isEmpty())) {
             return results;
@@ -56,6 +60,9 @@ final class OwnLoadRules {
                         + load.runs().get(load.runs().size() - 1).summary();
         if (load.traffic().isEmpty()) {
             return Optional.of("sent nothing to the address in FAULTLINE_URL" + last);
+        }
+        if (load.ending() == Ending.HUNG) {
+            return Optional.of("was still waiting for a reply after the recovery time; give its requests a timeout");
         }
         long firstFault =
                 faults.faults().stream().mapToLong(Window::injectStart).min().orElse(Long.MAX_VALUE);

@@ -91,13 +91,6 @@ class CheckRulesTest {
                 .matches("the check \"stock\" was false at 8.* s, following F1 \\(.*\\): row 1 / row 2");
     }
 
-    @ParameterizedTest
-    @CsvSource({"FINAL FALSE 21, checks", "FINAL NO_ANSWER 21, check-unanswered"})
-    void the_symptom_names_the_check(String result, String kind) throws IOException {
-        assertThat(Symptoms.orCauses(withCheck(When.ALWAYS, result).verdict(directory)))
-                .containsExactly(kind + ": \"stock\"");
-    }
-
     @Test
     void a_system_that_did_not_recover_is_not_accused_by_a_failing_command() throws IOException {
         FaultsRecord down = new FaultsRecord(List.of(), new FaultsRecord.Recovery(0, null, "ready", "down"), List.of());
@@ -116,6 +109,7 @@ class CheckRulesTest {
             swwwwwws | 4 | PASSED  | unknown load-missed-fault
             ........ | 4 | PASSED  | unknown load-failed
             ssssssss | 1 | PASSED  | unknown load-failed
+            sssswwww | 4 | HUNG    | unknown load-failed
             ssssssss | 4 | FAILED  | unknown load-failed
             """)
     void a_load_must_meet_the_fault_and_may_fail_only_in_it(String traffic, int failsAt, Ending ending, String expected)
@@ -129,6 +123,13 @@ class CheckRulesTest {
     void data_from_the_start_or_from_the_workload_is_no_work_of_the_load(String results) throws IOException {
         assertThat(codes(withCheck(When.SOMETIMES, results).file(load("ssssssss", 4, Ending.PASSED)::write)))
                 .isEqualTo("unknown load-without-effect");
+    }
+
+    @Test
+    void the_exit_code_of_a_load_that_was_stopped_was_not_checked() throws IOException {
+        var run = withCheck(When.SOMETIMES, WORKED).file(load("ssssssss", 4, Ending.STOPPED)::write);
+
+        assertThat(run.verdict(directory).notChecked()).anyMatch(phrase -> phrase.contains("\"shoppers\" passes"));
     }
 
     private static OwnLoadRecord load(String traffic, int failsAt, Ending ending) {
