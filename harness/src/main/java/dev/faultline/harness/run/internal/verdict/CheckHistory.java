@@ -48,6 +48,17 @@ record CheckHistory(String name, When when, List<CheckRecord> records) {
                 : last().phase() == Phase.FINAL && last().outcome() == Outcome.TRUE;
     }
 
+    /** Whether an {@code always} check was tried under load, but never answered there. */
+    boolean wasSilentUnderLoad() {
+        return when == When.ALWAYS
+                && records.stream()
+                        .filter(record -> record.phase() == Phase.LOAD)
+                        .map(CheckRecord::outcome)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(Outcome.NO_ANSWER));
+    }
+
     /** The phase in which a {@code sometimes} check first held, if it was false before the load. */
     Optional<Phase> turnedTrue() {
         return records.stream()

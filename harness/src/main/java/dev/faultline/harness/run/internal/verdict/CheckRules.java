@@ -48,6 +48,9 @@ final class CheckRules {
         names(held.stream().filter(check -> check.when() == When.ALWAYS && check.has(Outcome.FAILED)))
                 .ifPresent(names -> results.add(new Result.NotChecked(
                         names + " during faults (a failure there may be an outage; see the setting expect)")));
+        names(held.stream().filter(CheckHistory::wasSilentUnderLoad))
+                .ifPresent(
+                        names -> results.add(new Result.NotChecked(names + " under load (no attempt gave an answer)")));
         return results;
     }
 

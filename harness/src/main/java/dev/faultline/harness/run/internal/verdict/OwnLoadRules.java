@@ -16,6 +16,8 @@ final class OwnLoadRules {
     /** A fault that is briefer than twice this time may fall between two requests, so traffic this close to it counts. */
     private static final long NEARBY_NANOS = 1_000_000_000;
 
+    private static final long USUAL_GAP_NANOS_MAX = 10 * NEARBY_NANOS;
+
     private OwnLoadRules() {}
 
     static List<Result> check(StoredRun run) {
@@ -81,6 +83,18 @@ final class OwnLoadRules {
         return fault.shape().endsWith("client");
     }
 
+    /** How long an active load may send nothing, judging by its traffic so far. One request can take several seconds. */
+    private static long usualGap(List<Sample> traffic, long until) {
+        List<Sample> sent = traffic.stream()
+                .filter(sample -> sample.sent() > 0 && sample.to() <= until)
+                .toList();
+        long gap = NEARBY_NANOS;
+        for (int i = 1; i < sent.size(); i++) {
+            gap = Math.max(gap, 2 * (sent.get(i).from() - sent.get(i - 1).to()));
+        }
+        return Math.min(gap, USUAL_GAP_NANOS_MAX);
+    }
+
     private static boolean meets(Load load, Window fault) {
         long end = Objects.requireNonNullElse(fault.healStart(), fault.began());
         long margin = end - fault.began() < 2 * NEARBY_NANOS ? NEARBY_NANOS : 0;
@@ -89,12 +103,13 @@ final class OwnLoadRules {
         List<Sample> traffic = load.traffic().stream()
                 .filter(sample -> !hitsClients(fault) || fault.targets().contains(sample.node()))
                 .toList();
+        long usualGap = usualGap(traffic, fault.injectStart());
         // An idle connection can look like a blocked one. A blocked load was active up to the fault, and goes on after
         // it.
         boolean blocked = traffic.stream()
                         .anyMatch(sample -> sample.sent() > 0
                                 && sample.from() < from
-                                && sample.to() > fault.injectStart() - NEARBY_NANOS)
+                                && sample.to() > fault.injectStart() - usualGap)
                 && traffic.stream().anyMatch(sample -> sample.sent() > 0 && sample.to() > to);
         return traffic.stream()
                 .anyMatch(sample -> sample.from() >= from

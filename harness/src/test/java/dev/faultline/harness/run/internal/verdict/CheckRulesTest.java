@@ -132,6 +132,27 @@ class CheckRulesTest {
         assertThat(run.verdict(directory).notChecked()).anyMatch(phrase -> phrase.contains("\"shoppers\" passes"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"swwwwwws, valid", "s......s, unknown load-missed-fault"})
+    void a_slow_request_meets_a_fault_if_the_earlier_ones_were_slow_too(String traffic, String expected)
+            throws IOException {
+        List<Sample> samples = Stream.concat(
+                        Stream.of(new Sample("n1", -3 * SECOND, -2 * SECOND, 1, true)),
+                        load(traffic, 4, Ending.PASSED).loads().get(0).traffic().stream())
+                .toList();
+        var slow = new OwnLoadRecord(List.of(new Load("pushes", List.of(), samples, Ending.PASSED)), false);
+
+        assertThat(codes(withCheck(When.SOMETIMES, WORKED).file(slow::write))).isEqualTo(expected);
+    }
+
+    @Test
+    void a_check_that_answered_only_at_the_end_was_not_checked_under_load() throws IOException {
+        assertThat(withCheck(When.ALWAYS, "LOAD NO_ANSWER 1, FINAL TRUE 21")
+                        .verdict(directory)
+                        .notChecked())
+                .anyMatch(phrase -> phrase.startsWith("\"stock\" under load"));
+    }
+
     private static OwnLoadRecord load(String traffic, int failsAt, Ending ending) {
         List<Sample> samples = IntStream.range(0, traffic.length())
                 .filter(i -> traffic.charAt(i) != '.')
