@@ -78,6 +78,16 @@ class DeclaredChecksTest {
     }
 
     @Test
+    void an_override_file_adds_its_checks_to_the_others() throws IOException {
+        Files.writeString(directory.resolve("compose.override.yaml"), "x-faultline: {checks: {b: {in: db, run: ls}}}");
+
+        assertThat(read("load: {users: {in: tests, run: ls}}, checks: {a: {in: db, run: ls}}")
+                        .checks())
+                .extracting(check -> check.name())
+                .containsExactly("a", "b");
+    }
+
+    @Test
     void a_secret_of_the_environment_is_not_stored() throws Exception {
         Files.writeString(directory.resolve("token"), "kx81-hidden-4711");
         Answer answer = evaluate("run: {local: cat token}", 1234);

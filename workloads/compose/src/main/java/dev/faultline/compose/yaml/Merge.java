@@ -42,7 +42,7 @@ final class Merge {
     static YamlNode files(YamlNode before, YamlNode after) {
         return joined(before, after, (name, first, second) -> switch (name) {
             case "services" -> joined(first, second, (service, one, other) -> services(one, other));
-            case OURS -> joined(first, second, (setting, one, other) -> other);
+            case OURS -> joined(first, second, Merge::settings);
             default -> merged("-", first, second);
         });
     }
@@ -90,6 +90,11 @@ final class Merge {
     /** Merges the values of a key that both mappings have. */
     private interface Both {
         YamlNode of(String name, YamlNode before, YamlNode after);
+    }
+
+    /** Checks are merged by name, so that a file that adds one does not silently drop the others. */
+    private static YamlNode settings(String name, YamlNode before, YamlNode after) {
+        return name.equals("checks") ? joined(before, after, (check, one, other) -> other) : after;
     }
 
     private static YamlNode joined(YamlNode before, YamlNode after, Both both) {
