@@ -155,6 +155,24 @@ class OwnChecksIT {
     }
 
     @Test
+    void loads_that_always_exit_with_0_are_unknown_if_the_service_stays_broken()
+            throws IOException, InterruptedException {
+        Harness run = run(2, """
+                services:
+                  payments:
+                    entrypoint: sh -c 'mkdir once && exec python3 server.py payments; exec python3 server.py broken'
+                x-faultline:
+                  load:
+                    shoppers: {in: tests, run: "python3 -m pytest --tb=no; true"}
+                    local:
+                      run: {local: "python3 -B -c 'import test_orders as t; t.test_orders_are_listed()'; true"}
+                """, "--faults=kill@payments", "--recovery-time=15s");
+
+        assertThat(run.verdict().sentence())
+                .contains("\"shoppers\" still got HTTP server errors", "\"local\" still got HTTP server errors");
+    }
+
+    @Test
     void a_misspelled_table_stops_the_test() throws IOException, InterruptedException {
         Harness run = run(254, """
                 x-faultline:

@@ -35,6 +35,8 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
         FAILED,
         /** It sent nothing more, and kept waiting for a reply. */
         HUNG,
+        /** Its HTTP requests kept getting server errors or no replies. */
+        NOT_SERVED,
         /** It kept running until Faultline stopped it, or the system did not recover. */
         STOPPED
     }

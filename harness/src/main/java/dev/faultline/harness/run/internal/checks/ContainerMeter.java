@@ -17,32 +17,46 @@ final class ContainerMeter implements TrafficMeter {
 
     /** Counts connection attempts and data before a fault can drop them, and treats the container as a client. */
     private static final String RULES = """
-            iptables -w -t mangle -A %1$s -p tcp --dport %3$d --syn
-            iptables -w -t mangle -A %1$s -p tcp --dport %3$d --tcp-flags PSH PSH
+            iptables -w -t mangle -A %1$s -s %2$s -p tcp --dport %3$d --syn
+            iptables -w -t mangle -A %1$s -s %2$s -p tcp --dport %3$d --tcp-flags PSH PSH
             iptables -w -t nat -I PREROUTING -s %2$s -p tcp --dport %3$d -j REDIRECT --to-ports %4$d
             """;
 
+    /** Counts HTTP requests, replies and server errors, if the kernel can match strings. */
+    private static final String HTTP_RULES = """
+            iptables -w -t mangle -I OUTPUT -d %2$s -j %1$s
+            for text in ' HTTP/1.' 'HTTP/1.0 ' 'HTTP/1.1 ' 'HTTP/1.0 5' 'HTTP/1.1 5'; do
+              case $text in H*) way='-d %2$s' end=80 ;; *) way='-s %2$s' end=1024 ;; esac
+              iptables -w -t mangle -A %1$s $way -m string --algo kmp --to $end --string "$text" || true
+            done
+            """;
+
     /**
-     * Prints the packets so far, and the connections on which the node has received data more recently than it has sent any.
-     * It ends with its input.
+     * Prints the packets so far, the connections on which the node has received data more recently than it has sent any, and
+     * the HTTP counts so far. It ends with its input.
      */
     private static final String SAMPLER = """
             while read -rt 0.2; (( $? > 128 )); do
               { iptables -w -t mangle -nvxL "$1"; ss -tinH state established dst "$2"; } | awk '
                 function idle(key) { return match($0, key ":[0-9]+") ? substr($0, RSTART + 8, RLENGTH - 8) + 0 : 0 }
                 /dpt:/ { packets += $1 }
+                /" HTTP/ { requests += $1 }
+                /"HTTP.* "/ { replies += $1 }
+                /"HTTP.* 5"/ { errors += $1 }
                 /bytes_received:/ && (!/bytes_acked:/ || idle("lastrcv") < idle("lastsnd")) { waiting++ }
-                END { printf "%.0f %d\\n", packets, waiting }'
+                END { printf "%.0f %d %.0f %.0f %.0f\\n", packets, waiting, requests, replies, errors }'
             done
             """;
 
     private final Node node;
+    private final HttpCounts http;
     private final Shell.Session session;
-    private long packets;
+    private final long[] totals = new long[5];
     private long sampledAt;
 
-    ContainerMeter(Field field, Node node, String source, Consumer<Sample> samples) {
+    ContainerMeter(Field field, Node node, String source, Consumer<Sample> samples, HttpCounts http) {
         this.node = node;
+        this.http = http;
         String chain = "OWN_LOAD_" + CHAINS.incrementAndGet();
         String rules = ((ProxyRoutes) field.cluster().network())
                 .routes(node.name()).stream()
@@ -52,23 +66,28 @@ final class ContainerMeter implements TrafficMeter {
         node.shell()
                 .script(
                         "adding the rules for the load",
-                        "set -e\niptables -w -t mangle -N %1$s\n%3$siptables -w -t mangle -I PREROUTING -s %2$s -j %1$s"
-                                .formatted(chain, source, rules))
+                        "set -e\niptables -w -t mangle -N %1$s\n%3$siptables -w -t mangle -I PREROUTING -s %2$s -j %1$s\n%4$s"
+                                .formatted(chain, source, rules, HTTP_RULES.formatted(chain, source)))
                 .orThrow();
         sampledAt = field.clock().nanos();
         session = node.shell().open(List.of("bash", "-c", SAMPLER, "measuring the load", chain, source), line -> {
-            if (line.matches("\\d+ \\d+")) {
+            if (line.matches("\\d+( \\d+){4}")) {
                 samples.accept(sample(line.split(" ", -1), field.clock().nanos()));
             }
         });
     }
 
     private synchronized Sample sample(String[] numbers, long now) {
-        long total = Math.max(packets, Long.parseLong(numbers[0]));
-        Sample sample = new Sample(node.name(), sampledAt, now, total - packets, !numbers[1].equals("0"));
-        packets = total;
+        Sample sample = new Sample(node.name(), sampledAt, now, increase(numbers, 0), !numbers[1].equals("0"));
+        http.add(increase(numbers, 2), increase(numbers, 3), increase(numbers, 4));
         sampledAt = now;
         return sample;
+    }
+
+    private long increase(String[] numbers, int column) {
+        long increase = Math.max(0, Long.parseLong(numbers[column]) - totals[column]);
+        totals[column] += increase;
+        return increase;
     }
 
     @Override

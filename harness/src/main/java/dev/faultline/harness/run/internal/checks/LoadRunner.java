@@ -7,6 +7,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
@@ -96,7 +97,8 @@ final class LoadRunner implements Participant {
     @Override
     public void beforeFinalReads(boolean recovered) {
         if (recovered) {
-            AllAtOnce.each(loads, load -> load.finish(test.recoveryTime(), stopped));
+            double errorsMax = test.settings().get(Setting.MAX_ERRORS) / 100.0;
+            AllAtOnce.each(loads, load -> load.finish(test.recoveryTime(), errorsMax, stopped));
         }
         stop();
     }

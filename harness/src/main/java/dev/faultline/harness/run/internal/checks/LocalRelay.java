@@ -28,12 +28,14 @@ final class LocalRelay implements TrafficMeter {
     private static final int BUFFER_BYTES = 16 << 10;
 
     private final Node node;
+    private final HttpCounts http;
     private final ServerSocket listener;
     private final AtomicLong sent = new AtomicLong();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
-    LocalRelay(Node node, Clock clock, Consumer<Sample> samples) {
+    LocalRelay(Node node, Clock clock, Consumer<Sample> samples, HttpCounts http) {
         this.node = node;
+        this.http = http;
         try {
             listener = new ServerSocket(0, BACKLOG, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         } catch (IOException e) {
@@ -119,6 +121,7 @@ final class LocalRelay implements TrafficMeter {
                 for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                     waiting = requests;
                     sent.addAndGet(requests ? 1 : 0);
+                    http.add(buffer, length);
                     to.getOutputStream().write(buffer, 0, length);
                 }
                 waiting = false;

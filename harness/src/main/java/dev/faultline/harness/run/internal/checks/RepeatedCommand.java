@@ -53,6 +53,7 @@ final class RepeatedCommand {
     private final Deque<Sample> traffic = new ConcurrentLinkedDeque<>();
     private final List<TrafficMeter> meters = new ArrayList<>();
     private final Map<String, Boolean> waitsFor = new ConcurrentHashMap<>();
+    private final HttpCounts http = new HttpCounts();
     private final StringBuilder output = new StringBuilder();
     private final Thread thread = Daemons.create("faultline-own-load", this::repeat);
     private volatile long startedAt;
@@ -83,8 +84,8 @@ final class RepeatedCommand {
         for (Node node : CheckRunner.entry(field)) {
             meters.add(
                     command.service().isEmpty()
-                            ? new LocalRelay(node, field.clock(), samples)
-                            : new ContainerMeter(field, node, source(), samples));
+                            ? new LocalRelay(node, field.clock(), samples, http)
+                            : new ContainerMeter(field, node, source(), samples, http));
         }
         thread.start();
     }
@@ -149,7 +150,11 @@ final class RepeatedCommand {
     }
 
     /** Waits until the command passes on the recovered system. One that has never passed may be endless, so it only must not hang. */
-    void finish(Duration recoveryTime, BooleanSupplier stopped) {
+    void finish(Duration recoveryTime, double errorsMax, BooleanSupplier stopped) {
+        if (!http.awaitService(errorsMax, field.clock(), recoveryTime, stopped)) {
+            ending = Ending.NOT_SERVED;
+            return;
+        }
         finishing = true;
         Clock clock = field.clock();
         long began = clock.nanos();
