@@ -52,7 +52,7 @@ const char *vdso_find(pid_t pid, int *code) {
     int mapped = 0, translated = 0;
     while (fgets(line, sizeof line, maps)) {
         mapped = 1;
-        translated |= strstr(line, "/rosetta\n") != NULL;
+        translated |= strstr(line, "/rosetta\n") || strstr(line, "/[rosetta]");
         if (strstr(line, "[vdso]")) sscanf(line, "%lx-%lx", &begin, &end);
     }
     fclose(maps);
