@@ -26,7 +26,7 @@ final class ContainerMeter implements TrafficMeter {
     private static final String HTTP_RULES = """
             iptables -w -t mangle -I OUTPUT -d %2$s -j %1$s
             for text in ' HTTP/1.' 'HTTP/1.0 ' 'HTTP/1.1 ' 'HTTP/1.0 5' 'HTTP/1.1 5'; do
-              case $text in H*) way='-d %2$s' end=80 ;; *) way='-s %2$s' end=1024 ;; esac
+              case $text in H*) way='-d %2$s' end=96 ;; *) way='-s %2$s' end=1024 ;; esac
               iptables -w -t mangle -A %1$s $way -m string --algo kmp --to $end --string "$text" || true
             done
             """;

@@ -11,7 +11,9 @@ import java.util.function.BooleanSupplier;
  * never ends or, like k6 without thresholds, always exits with 0.
  */
 final class HttpCounts {
-    private static final int REPLIES_TO_JUDGE = 20;
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int BATCH_MIN = 20;
+    private static final int BATCH_MAX = 160;
 
     /** Fewer requests may just be waiting, as long polls do. */
     private static final int UNANSWERED_MIN = 3;
@@ -21,7 +23,7 @@ final class HttpCounts {
     private long requests;
     private long replies;
     private long serverErrors;
-    private boolean failing;
+    private int batch = BATCH_MIN;
 
     synchronized void add(long newRequests, long newReplies, long newServerErrors) {
         requests += newRequests;
@@ -39,12 +41,16 @@ final class HttpCounts {
         }
     }
 
-    /** Waits until at most this share of the new replies are server errors. Returns false only if requests keep failing. */
+    /** Returns true once a batch of replies is clearly within this share of server errors. Otherwise the last third of the time decides. */
     boolean awaitService(double errorsMax, Clock clock, Duration limit, BooleanSupplier stopped) {
-        return restart() == 0
+        Duration third = limit.dividedBy(3);
+        if (restart() == 0
                 || Await.until(
-                        clock, limit, Duration.ofMillis(200), () -> stopped.getAsBoolean() || isServed(errorsMax))
-                || seemsServed(errorsMax);
+                        clock, limit.minus(third), POLL, () -> stopped.getAsBoolean() || isServed(errorsMax / 2))) {
+            return true;
+        }
+        restart();
+        return Await.until(clock, third, POLL, stopped) || seemsServed(errorsMax);
     }
 
     /** Returns the number of replies that it discards. */
@@ -55,19 +61,20 @@ final class HttpCounts {
     }
 
     private synchronized boolean isServed(double errorsMax) {
-        if (replies < REPLIES_TO_JUDGE) {
+        if (replies < batch) {
             return false;
         }
-        failing = (double) serverErrors > errorsMax * (double) replies;
+        boolean served = (double) serverErrors <= errorsMax * (double) replies;
+        // One of many small batches would pass by luck.
+        batch = Math.min(2 * batch, BATCH_MAX);
         restart();
-        return !failing;
+        return served;
     }
 
-    /** Judges a load that is too slow for {@link #isServed}. Its first reply may still belong to the recovery. */
+    /** One stray error is allowed, because a slow load gets few replies. */
     private synchronized boolean seemsServed(double errorsMax) {
-        return !failing
-                && (replies == 0
-                        ? requests < UNANSWERED_MIN
-                        : (double) serverErrors <= 1 + errorsMax * (double) replies);
+        return replies == 0
+                ? requests < UNANSWERED_MIN
+                : (serverErrors < replies && (double) serverErrors <= 1 + errorsMax * (double) replies);
     }
 }

@@ -64,7 +64,7 @@ final class OwnLoadRules {
             return Optional.of("sent nothing to the address in FAULTLINE_URL" + last);
         }
         if (load.ending() == Ending.NOT_SERVED) {
-            return Optional.of("still got HTTP server errors or no replies after the recovery time");
+            return Optional.of("still got HTTP server errors or no replies after the recovery time (see --max-errors)");
         }
         if (load.ending() == Ending.HUNG) {
             return Optional.of("was still waiting for a reply after the recovery time; give its requests a timeout");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.fault.StagedClock;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,24 +25,28 @@ class HttpCountsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 2, 99, true",
-        "50, 24, 30, true",
-        "0, 2222222225, 9, true",
-        "1, 2, 3, true",
-        "0, w, 99, true",
-        "0, -, 1, true",
-        "0, 5, 99, false",
-        "0, 5, 3, false",
-        "0, 2225, 20, false",
+        "0, 2, 1, true",
+        "50, 24, 1, true",
+        "0, 2222222225, 1, true",
+        "3, 2, 17, true",
+        "2, 2, 80, true",
+        "0, w, 1, true",
+        "0, -, 150, true",
+        "0, 5, 1, false",
+        "0, 5, 80, false",
+        "0, 2225, 1, false",
+        "20, 2222222222222222222255555555, 1, false",
         "0, -, 9, false"
     })
-    void only_requests_that_keep_failing_are_an_outage(int firstErrors, String then, int times, boolean served) {
+    void only_requests_that_keep_failing_are_an_outage(
+            int firstErrors, String then, int pollsPerRequest, boolean served) {
         exchange('2');
         Iterator<Integer> script =
-                ("5".repeat(firstErrors) + then.repeat(times)).chars().iterator();
+                ("5".repeat(firstErrors) + then.repeat(1000)).chars().iterator();
+        AtomicInteger polls = new AtomicInteger();
 
         assertThat(counts.awaitService(0.1, new StagedClock(), Duration.ofSeconds(10), () -> {
-                    if (script.hasNext()) {
+                    if (polls.incrementAndGet() % pollsPerRequest == 0) {
                         exchange(script.next());
                     }
                     return false;
