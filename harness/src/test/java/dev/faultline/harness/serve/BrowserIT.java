@@ -145,7 +145,7 @@ class BrowserIT {
     void index_then_run_then_violation_then_a_moment() throws Exception {
         assertThat(browser.text("#totals")).contains("3 runs: 2 valid, 1 invalid");
         assertThat(browser.text("#pinned"))
-                .contains("Unexpected verdicts: 1 (1 new)")
+                .startsWith("Unexpected verdicts: 1\n")
                 .contains("invalid");
         browser.screenshot(PICTURES.resolve("index-1280-light.png"));
 
