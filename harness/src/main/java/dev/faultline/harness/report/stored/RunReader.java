@@ -23,6 +23,7 @@ import dev.faultline.harness.store.internal.FaultsLeftOut;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.RunLabel;
 import dev.faultline.harness.store.internal.SeriesSample;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
@@ -190,8 +191,12 @@ public final class RunReader {
         List<RunData.StoredFile> found = new ArrayList<>();
         // The dot makes the walk enter a link such as "latest".
         Path root = folder.path().resolve(".");
+        // The label is written after the report, which must not change when it is built again.
+        Path label = root.resolve(RunLabel.file(folder).getFileName());
         try (Stream<Path> files = Files.walk(root, 4)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+            for (Path file : files.filter(path -> Files.isRegularFile(path) && !path.equals(label))
+                    .sorted()
+                    .toList()) {
                 found.add(new RunData.StoredFile(root.relativize(file).toString(), Files.size(file)));
             }
         } catch (IOException e) {
