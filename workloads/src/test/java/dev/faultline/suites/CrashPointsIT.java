@@ -3,7 +3,10 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.internal.SweepRecord;
+import dev.faultline.hunt.internal.HuntRecord;
+import dev.faultline.hunt.internal.PairState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +204,25 @@ class CrashPointsIT {
                 .extracting(SweepRecord.Trial::acknowledged)
                 .isSorted()
                 .doesNotContain(0L);
+    }
+
+    /** The next start after a kill during an update logs a panic without a time stamp, and goes on. */
+    private static final String PANICS =
+            "for f in a b; do [ -e $$f.new ] && echo 'panic: an unfinished update'; echo 1 > $$f.new; mv $$f.new $$f; done";
+
+    @Test
+    void a_hunt_marks_every_pair_with_a_reported_panic_and_keeps_its_cluster() throws Exception {
+        run(1, "hunt --budget=3m --rounds=3 --keep-going --shrink-time=0 --seed=1", system(PANICS));
+
+        try (Stream<Path> hunts = Files.list(results.resolve("hunts"))) {
+            HuntRecord hunt = Json.read(hunts.findFirst().orElseThrow().resolve("hunt.json"), HuntRecord.class);
+            assertThat(hunt.crashPoints().table())
+                    .filteredOn(row -> row.effects().get("kill") == PairState.VIOLATION)
+                    .extracting(row -> row.call() + " " + row.file())
+                    .contains("first-write a.new", "rename a", "first-write b.new", "rename b")
+                    .noneMatch(point -> point.contains("appendonly"));
+            assertThat(hunt.crashPoints().states()).contains(PairState.PASSED).doesNotContain(PairState.INCONCLUSIVE);
+        }
     }
 
     /** The script drops all data if it finds that two starts in a row were interrupted. */

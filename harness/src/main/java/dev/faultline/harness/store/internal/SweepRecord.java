@@ -71,7 +71,7 @@ public record SweepRecord(
             boolean read) {
         /** Whether the fault was proved, and acknowledged data existed and was read afterwards. */
         public boolean counts() {
-            return (outcome == Outcome.RECOVERED || outcome == Outcome.FAILED) && acknowledged > 0 && read;
+            return (outcome == Outcome.RECOVERED || outcome.isFailure()) && acknowledged > 0 && read;
         }
     }
 
@@ -80,11 +80,17 @@ public record SweepRecord(
         RECOVERED,
         /** Data was missing afterwards, the node logged a fatal message, or the cluster did not serve again. The run's verdict says whether that is a violation. */
         FAILED,
+        /** The node logged a fatal message that the hunt has reported already. It recovered, so the sweep went on. */
+        KNOWN_FATAL_LOG,
         /** The provocation did not lead to the call this time. */
         NOT_REACHED,
         /** No write was waiting for the sync, so {@code torn} acted as {@code lose}. */
         NOTHING_TO_TEAR,
-        NOT_PROVED
+        NOT_PROVED;
+
+        public boolean isFailure() {
+            return this == FAILED || this == KNOWN_FATAL_LOG;
+        }
     }
 
     /** Why a sweep ended. */
@@ -110,11 +116,11 @@ public record SweepRecord(
      * @param trials those of the hunt's earlier sweeps
      * @param passed the pairs that earlier hunts have covered, which come after the others
      * @param givesUpEarly whether the sweep ends once a node repeats the error with which it exits, because another run will confirm that
-     * @param endsAtFatalLog false if the system is known to log such messages
+     * @param symptoms those of the earlier sweeps; a fatal log line with one of them does not end this one
      */
     public record Earlier(
-            List<Point> points, List<Trial> trials, Set<Pair> passed, boolean givesUpEarly, boolean endsAtFatalLog) {
-        public static final Earlier NOTHING = new Earlier(List.of(), List.of(), Set.of(), false, true);
+            List<Point> points, List<Trial> trials, Set<Pair> passed, boolean givesUpEarly, Set<String> symptoms) {
+        public static final Earlier NOTHING = new Earlier(List.of(), List.of(), Set.of(), false, Set.of());
     }
 
     /** Returns empty for a run that was no sweep. */

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Names what is wrong with a run in words that stay the same from run to run, such as {@code set: lost}. */
 public final class Symptoms {
+    /** How the symptoms of fatal log lines begin. */
+    public static final String OF_LOGS = "logs: ";
+
     private static final int CHARS_MAX = 120;
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
     private static final Pattern NAMED_CHECK = Pattern.compile("the check (\".*?\") (?:never|was never|gave no) ");
@@ -41,6 +44,11 @@ public final class Symptoms {
         List<String> named = words.map(word -> found.checker() + ": " + word).toList();
         // The checker's bare name, if passed to --known, would match all its other symptoms too.
         return named.isEmpty() ? Stream.of(found.checker() + ": violation") : named.stream();
+    }
+
+    /** The symptom of a run in which a node has logged this fatal line. */
+    public static String ofLogLine(String line) {
+        return OF_LOGS + folded(line.strip());
     }
 
     /** One line of each kind that made the check of the logs fail. */

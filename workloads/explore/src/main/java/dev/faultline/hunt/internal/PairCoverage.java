@@ -6,6 +6,7 @@ import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.store.internal.SweepRecord.Outcome;
 import dev.faultline.harness.store.internal.SweepRecord.Pair;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
+import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.hunt.internal.HuntRecord.Points;
 import dev.faultline.hunt.internal.HuntRecord.Row;
 import java.util.ArrayList;
@@ -52,7 +53,10 @@ final class PairCoverage {
         if (!sweep.pairs().isEmpty()) {
             censuses.put(round.workload(), sweep);
         }
-        boolean located = sweep.trials().stream().anyMatch(trial -> trial.outcome() == Outcome.FAILED);
+        boolean onlyLogs = round.symptoms().stream().allMatch(symptom -> symptom.startsWith(Symptoms.OF_LOGS));
+        boolean located = sweep.trials().stream()
+                .map(Trial::outcome)
+                .anyMatch(outcome -> onlyLogs ? outcome.isFailure() : outcome == Outcome.FAILED);
         boolean trusted = round.violated() ? located : stopped || round.isConclusive();
         for (Trial trial : sweep.trials()) {
             tried.merge(
@@ -76,7 +80,7 @@ final class PairCoverage {
     private static PairState state(Trial trial, RoundResult round, Swept swept, boolean trusted) {
         return switch (trial.outcome()) {
             case RECOVERED -> !trusted ? PairState.INCONCLUSIVE : trial.counts() ? PairState.PASSED : PairState.NO_DATA;
-            case FAILED ->
+            case FAILED, KNOWN_FATAL_LOG ->
                 round.violated()
                         ? PairState.VIOLATION
                         : swept.leftNodeDown() && swept.givenUp() == null ? PairState.REFUSED : PairState.INCONCLUSIVE;

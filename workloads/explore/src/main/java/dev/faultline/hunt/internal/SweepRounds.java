@@ -66,7 +66,6 @@ final class SweepRounds {
     private List<Trial> failed = List.of();
     private boolean gaveUp;
     private boolean patient;
-    private boolean logsAreKnown;
     private final Set<String> symptoms = new HashSet<>();
     private int fruitless;
     private Duration time;
@@ -143,7 +142,7 @@ final class SweepRounds {
         return Optional.of(new Plan(
                 checks.element(),
                 settings,
-                new Earlier(points, List.copyOf(trials), Set.copyOf(passed), !patient, !logsAreKnown)));
+                new Earlier(points, List.copyOf(trials), Set.copyOf(passed), !patient, Set.copyOf(symptoms))));
     }
 
     private TestSettings withFinalRestart(TestSettings settings) {
@@ -180,7 +179,7 @@ final class SweepRounds {
     private void nextCheck() {
         checks.remove();
         trials.stream().filter(Trial::counts).forEach(trial -> passed.add(trial.pair()));
-        trials.removeIf(trial -> trial.outcome() != Outcome.FAILED && trial.outcome() != Outcome.NOT_REACHED);
+        trials.removeIf(trial -> !trial.outcome().isFailure() && trial.outcome() != Outcome.NOT_REACHED);
         ofLaterChecks = reserve();
         fruitless = 0;
     }
@@ -192,6 +191,7 @@ final class SweepRounds {
     void learn(Optional<SweepRecord> sweep, RoundResult result, List<String> shown) {
         boolean explained = result.violated() || result.suspicious();
         boolean novel = symptoms.addAll(shown);
+        symptoms.addAll(result.symptoms());
         // After a confirmed violation the hunt cannot pass, so the untried pairs need the time more than the other
         // workloads do.
         if (!mustConfirm() || shown.isEmpty()) {
@@ -226,7 +226,6 @@ final class SweepRounds {
             failed = one.trials().stream()
                     .filter(trial -> trial.outcome() == Outcome.FAILED)
                     .toList();
-            logsAreKnown |= one.ending() == Ending.FATAL_LOG && !novel;
             boolean givenUp = result.observed().sweep().map(Swept::givenUp).isPresent();
             suspects = novel || givenUp || one.ending() == Ending.DAMAGE ? one.suspects() : List.of();
             if (!mustConfirm() && one.ending() == Ending.REFUSAL) {

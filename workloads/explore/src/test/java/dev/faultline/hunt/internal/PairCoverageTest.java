@@ -58,8 +58,12 @@ class PairCoverageTest {
     }
 
     private static RoundResult round(String verdict, Swept swept) {
+        return round(verdict, swept, verdict.equals("invalid") ? List.of("restart: locked") : List.of());
+    }
+
+    private static RoundResult round(String verdict, Swept swept, List<String> symptoms) {
         Observed seen = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept));
-        List<String> symptoms = verdict.equals("invalid") ? List.of("restart: locked") : List.of();
+
         return new RoundResult(
                 1,
                 "register",
@@ -122,6 +126,21 @@ class PairCoverageTest {
         HuntRecord hunt = hunt(round("unknown", Ending.LIMIT, passed("a")), round("invalid", Ending.LOSS, passed("b")));
 
         assertThat(hunt.crashPoints().states()).startsWith(PairState.INCONCLUSIVE, PairState.INCONCLUSIVE);
+    }
+
+    @Test
+    void a_known_fatal_line_marks_its_own_pair_but_does_not_explain_a_loss() {
+        Swept swept = new Swept(
+                sweep(Ending.LIMIT, trial("a", Outcome.KNOWN_FATAL_LOG, 12, true), passed("b")), null, List.of());
+
+        assertThat(hunt(round("invalid", swept, List.of("logs: panic")))
+                        .crashPoints()
+                        .states())
+                .startsWith(PairState.VIOLATION, PairState.PASSED);
+        assertThat(hunt(round("invalid", swept, List.of("logs: panic", "set: lost")))
+                        .crashPoints()
+                        .states())
+                .startsWith(PairState.VIOLATION, PairState.INCONCLUSIVE);
     }
 
     @Test

@@ -83,6 +83,10 @@ final class Census {
         }
     }
 
+    synchronized void forget(String provocation) {
+        unfolded.values().removeIf(point -> point.provocation().equals(provocation));
+    }
+
     private static Point merged(Point first, Point other) {
         List<String> nodes = first.nodes().isEmpty() || other.nodes().isEmpty()
                 ? List.of()

@@ -21,7 +21,6 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.store.internal.SweepRecord;
@@ -29,17 +28,12 @@ import dev.faultline.harness.store.internal.SweepRecord.Earlier;
 import dev.faultline.harness.store.internal.SweepRecord.Ending;
 import dev.faultline.harness.store.internal.SweepRecord.Point;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
-import dev.faultline.harness.system.HasLeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,18 +48,9 @@ public final class PointSweep {
 
     private static final long REPORTS_APART_NANOS = Duration.ofMinutes(1).toNanos();
     private static final Logger LOG = LoggerFactory.getLogger(PointSweep.class);
-    private static final Duration LOAD_TIME = Duration.ofSeconds(5);
     private static final Duration NAMED_PATIENCE = Duration.ofSeconds(15);
     private static final int REPETITIONS_MIN = 3;
     private static final Duration TO_STOP = Timeouts.seconds(10);
-
-    /** Systems keep their latest writes for a node that lags, commonly a few hundred or up to ten thousand. */
-    private static final int SHORT_LAG = 1000;
-
-    private static final int LONG_LAG = 12_000;
-
-    /** The long lag may take at most one such part of the time limit. */
-    private static final int LAG_PARTS = 5;
 
     /** Each read of a set adds all of it to the history. */
     private static final long VALUES_READ_MAX = 2_000_000;
@@ -82,7 +67,6 @@ public final class PointSweep {
     private final TrialOrder order;
     private final Trials trials;
     private final SweepSteps steps;
-    private final Provocations provocations;
     private final List<ProvokedTrap> named;
 
     private final List<String> leftOut = new CopyOnWriteArrayList<>();
@@ -117,7 +101,7 @@ public final class PointSweep {
 
         load = new SweepLoad(test.workload(), test.clientShape(), test.options());
         census = new Census(earlier.points().stream()
-                .filter(point -> overwrites() || ProvokedTrap.missedWrites(point.provocation()) < LONG_LAG)
+                .filter(point -> CensusTaker.canProvoke(test, point.provocation()))
                 .toList());
         order = new TrialOrder(
                 Trap.effectsIn(test.plan()),
@@ -125,13 +109,8 @@ public final class PointSweep {
                 test.seed().fork("order").dice());
         earlier.trials().forEach(order::learn);
 
-        trials = new Trials(test, field, load, faults, pace.mayHit(), census, calls, earlier.endsAtFatalLog());
+        trials = new Trials(test, field, load, faults, pace.mayHit(), census, calls, earlier.symptoms());
         steps = trials.steps;
-        provocations = trials.provocations;
-    }
-
-    private boolean overwrites() {
-        return test.workload() instanceof ReadsBack workload && workload.overwrites();
     }
 
     /**
@@ -207,7 +186,8 @@ public final class PointSweep {
     }
 
     private Ending sweep() {
-        steps.timed("census", this::takeCensus);
+        CensusTaker taker = new CensusTaker(test, field, calls, census, trials.provocations, deadline, leftOut::add);
+        steps.timed("census", () -> taker.take(earlier.points(), trials.mayKill));
         if (earlier.givesUpEarly()) {
             faults.giveUpEarly();
         }
@@ -218,7 +198,7 @@ public final class PointSweep {
                 return Ending.COMPLETE;
             }
             int before = trials.done().size();
-            perform(next, LOAD_TIME.plusSeconds(1));
+            perform(next, CensusTaker.LOAD_TIME.plusSeconds(1));
             trials.done().stream().skip(before).forEach(order::learn);
             report();
         } while (mayGoOn());
@@ -295,104 +275,6 @@ public final class PointSweep {
         steps.timed("reading", () -> steps.read(true));
     }
 
-    /** Leaves out the provocations whose points an earlier sweep has found, except the load, which also writes the first data. */
-    private void takeCensus() {
-        Set<String> known = earlier.points().stream().map(Point::provocation).collect(Collectors.toSet());
-        provocations.findLeaders();
-        List<String> nodes = provocations.nodes(ProvokedTrap.LOAD);
-        observe(ProvokedTrap.LOAD, nodes);
-        if (!trials.mayKill) {
-            leftOut.add("the crash points of restarts: add kill to --faults");
-        } else if (!known.contains(ProvokedTrap.RESTART)) {
-            nodes.forEach(node -> observe(ProvokedTrap.RESTART, List.of(node)));
-        }
-        provocations.actions().stream()
-                .filter(action -> !known.contains(action))
-                .forEach(action -> observe(action, nodes));
-        for (List<String> group :
-                nodes.stream().map(provocations::peers).distinct().toList()) {
-            if (trials.mayKill && group.size() > 1) {
-                if (!known.contains(ProvokedTrap.LEADER_CHANGE)
-                        && test.system() instanceof HasLeader
-                        && !observe(ProvokedTrap.LEADER_CHANGE, group)) {
-                    leftOut.add(
-                            "the crash points of a change of leader: they need a failover, and --targets that allow two nodes");
-                }
-                if (!known.contains(ProvokedTrap.lag(shortLag()))) {
-                    observeLag(group);
-                }
-            }
-        }
-    }
-
-    /** The trials need time too. A later sweep of the hunt takes the rest of the census. */
-    private boolean hasTimeForCensus() {
-        return deadline - field.clock().nanos() > test.shape().timeLimit().toNanos() / 3;
-    }
-
-    private int shortLag() {
-        return (int) Math.min(SHORT_LAG, Math.ceil(provocations.lagRate() * NAMED_PATIENCE.toSeconds()));
-    }
-
-    /** A node is taken to have received a full copy if it made a call that nothing else provokes. */
-    private void observeLag(List<String> group) {
-        Set<String> usual = census.calls(provocation -> !provocations.actions().contains(provocation));
-        Predicate<Integer> copied = writes -> !usual.containsAll(census.calls(ProvokedTrap.lag(writes)::equals));
-        if (!observe(ProvokedTrap.lag(shortLag()), group)) {
-            leftOut.add(
-                    "the crash points of a node that catches up: the others must accept writes while a follower is down");
-            return;
-        }
-        boolean affordable = hasTimeForCensus()
-                && provocations.lagNanos() * LONG_LAG / shortLag()
-                        < test.shape().timeLimit().toNanos() / LAG_PARTS;
-        int writes =
-                !copied.test(shortLag()) && overwrites() && affordable && observe(ProvokedTrap.lag(LONG_LAG), group)
-                        ? LONG_LAG
-                        : shortLag();
-        if (!copied.test(writes) && provocations.lagNanos() > 0) {
-            leftOut.add(String.format(
-                    Locale.ROOT,
-                    "the crash points of a full copy: a node that missed %,d writes made no new file call;"
-                            + " allow more time, or configure the system to keep a shorter log",
-                    writes));
-        }
-    }
-
-    /** Adds the calls that these nodes make under a provocation, and returns false if the provocation is impossible. */
-    private boolean observe(String provocation, List<String> among) {
-        if (!hasTimeForCensus() && !provocation.equals(ProvokedTrap.LOAD)) {
-            leftOut.add("the crash points of " + provocation + ": the census needs more time");
-            return true;
-        }
-        provocations.findLeaders();
-        List<String> nodes = provocations.nodes(provocation).stream()
-                .filter(among::contains)
-                .limit(ProvokedTrap.missedWrites(provocation) > 0 ? 1 : among.size())
-                .toList();
-        long began = field.clock().nanos();
-        if (nodes.isEmpty()
-                || !provocations.provoke(
-                        provocation,
-                        nodes.get(0),
-                        LOAD_TIME,
-                        () -> field.cluster().each(nodes, calls::take))) {
-            return false;
-        }
-        long millis = (field.clock().nanos() - began) / 1_000_000;
-        LOG.info("the census of {} on {} took {} ms", provocation, nodes, millis);
-        for (String node : nodes) {
-            List<String> role =
-                    provocations.targets(provocation).contains(node) ? List.of() : List.of(provocations.role(node));
-            List<CrashPoints.Seen> seen = calls.take(node);
-            if (seen.size() == FileCalls.POINTS_MAX) {
-                leftOut.add("the crash points of " + provocation + " after the first " + seen.size());
-            }
-            census.add(seen, provocation, role, millis, null);
-        }
-        return true;
-    }
-
     /** The load that was sent. The last trial and the last reads may have gone on after the time limit. */
     public Workload.Shape sent() {
         Workload.Shape shape = test.clientShape();
@@ -402,7 +284,7 @@ public final class PointSweep {
 
     /** Stores what the sweep has done. */
     public void store(RunFolder folder) {
-        trials.reactions().write(folder);
+        trials.fatalLines.reactions().write(folder);
         if (overtime > 0) {
             new LoadRecord(sent().timeLimit().toNanos(), List.of(), null, List.of(), List.of(), Map.of(), null)
                     .write(folder);

@@ -12,6 +12,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +44,11 @@ final class SweepLoad implements Generator {
     private long due;
     private boolean filling;
     private long fillers;
-    private int open;
+    private final Set<Integer> open = new HashSet<>();
+
+    /** The clients whose operation was already open at the latest {@link #send}. */
+    private final Set<Integer> stranded = new HashSet<>();
+
     private final long[] acknowledged;
     private long succeeded;
     private boolean exhausted;
@@ -68,6 +73,7 @@ final class SweepLoad implements Generator {
      * @param fill whether only the number of writes matters
      */
     synchronized void send(double perSecond, int down, boolean fill) {
+        stranded.addAll(open);
         rate = perSecond;
         spared = down;
         filling = fill;
@@ -110,7 +116,12 @@ final class SweepLoad implements Generator {
     }
 
     synchronized boolean isIdle() {
-        return open == 0;
+        return open.isEmpty();
+    }
+
+    /** Whether all operations since the latest {@link #send} have completed. One that a crash has stranded may take its whole timeout. */
+    synchronized boolean hasCompletedLatest() {
+        return stranded.containsAll(open);
     }
 
     /** Whether the workload has run out of operations. */
@@ -139,7 +150,7 @@ final class SweepLoad implements Generator {
     @Override
     public synchronized Next next(Context context) {
         if (ended) {
-            return open == 0 ? Next.DONE : Next.awaitingCompletion(this);
+            return open.isEmpty() ? Next.DONE : Next.awaitingCompletion(this);
         }
         if (step != null) {
             Next ready = new Next.Ready(step, Context.FAULTS, this);
@@ -148,7 +159,9 @@ final class SweepLoad implements Generator {
         }
         Context clients = context.onClients();
         Optional<Next> next = readBack != null ? nextRead(readBack, clients) : nextOperation(clients);
-        open += next.isPresent() ? 1 : 0;
+        if (next.orElse(null) instanceof Next.Ready ready) {
+            open.add(ready.thread());
+        }
         return next.orElseGet(() -> new Next.Pending(this, context.now() + POLL_NANOS));
     }
 
@@ -208,7 +221,8 @@ final class SweepLoad implements Generator {
             stepping = false;
             return this;
         }
-        open--;
+        open.remove(invocation.thread());
+        stranded.remove(invocation.thread());
         ReadBack reads = reading.remove(invocation.thread());
         if (reads != null) {
             reads.completed(invocation, completion, context.now());

@@ -191,7 +191,7 @@ final class SweepSteps {
         awaitService(
                 load::progress, () -> done.getAsBoolean() || load.isExhausted(), () -> "no write was acknowledged");
         load.pause();
-        await(test.opTimeout(), load::isIdle);
+        await(test.opTimeout(), load::hasCompletedLatest);
     }
 
     /** A system whose nodes have once all answered the reads must go on doing so. In others, only some nodes serve clients. */

@@ -63,7 +63,7 @@ final class TrialOrder {
         if (trial.outcome() != Outcome.NOT_REACHED) {
             traits(pair).keySet().forEach(trait -> tries.merge(trait, 1, Integer::sum));
         }
-        if (trial.outcome() == Outcome.FAILED) {
+        if (trial.outcome().isFailure()) {
             boolean crash = effects.stream()
                     .anyMatch(effect -> effect.crashes() && effect.word().equals(pair.effect()));
             (crash ? failedByCrash : failedOtherwise).add(pair.call() + " " + pair.file());
@@ -151,7 +151,7 @@ final class TrialOrder {
         Pair pair = point.with(effect.word());
         List<Outcome> earlier = outcomes.getOrDefault(pair, List.of());
         int misses = Math.max(missesOfPoint, Collections.frequency(earlier, Outcome.NOT_REACHED));
-        if (earlier.contains(Outcome.FAILED)
+        if (earlier.stream().anyMatch(Outcome::isFailure)
                 || misses >= MISSES_MAX
                 || sprung(pair) >= Math.min(point.calls(), OCCURRENCES_MAX)) {
             return Optional.empty();

@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.internal.sweep;
 
-import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Trigger.FileCall;
@@ -11,18 +10,15 @@ import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.fault.internal.trigger.FaultControl;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.judge.LogCheck;
 import dev.faultline.harness.store.internal.CrashPoints.Seen;
-import dev.faultline.harness.store.internal.ErrorReactions;
 import dev.faultline.harness.store.internal.SweepRecord.Ending;
 import dev.faultline.harness.store.internal.SweepRecord.Outcome;
 import dev.faultline.harness.store.internal.SweepRecord.Pair;
 import dev.faultline.harness.store.internal.SweepRecord.Point;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
-import dev.faultline.harness.system.HasLogPatterns;
-import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.time.Dice;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,26 +43,23 @@ final class Trials {
     /** A system needs a moment to react to an error, even if the other nodes go on serving. */
     private static final Duration TO_REACT = Duration.ofMillis(400);
 
-    private static final int LOG_LINES = 500;
-
     /** Only a write that crosses a sector can be torn, so a trap lets up to this many frequent syncs pass. */
     private static final int UNTORN_MAX = 12;
 
     final SweepSteps steps;
     final Provocations provocations;
+    final FatalLines fatalLines;
     private final Field field;
     private final SweepLoad load;
     private final FaultControl faults;
     private final Census census;
     private final FileCalls calls;
     final boolean mayKill;
-    private final boolean endsAtFatalLog;
+    private final Set<String> knownSymptoms;
     private final boolean beganStrict;
     private final Dice dice;
     private final Map<String, Boolean> strict = new HashMap<>();
-    private final Map<String, Set<String>> checkedLines = new HashMap<>();
     private final List<Trial> done = new CopyOnWriteArrayList<>();
-    private final List<ErrorReactions.Line> reactions = new CopyOnWriteArrayList<>();
     private List<Attempt> latest = List.of();
     private List<Attempt> previous = List.of();
     private @Nullable ArmedTrap armed;
@@ -100,8 +93,9 @@ final class Trials {
             Predicate<Set<String>> mayHit,
             Census census,
             FileCalls calls,
-            boolean endsAtFatalLog) {
-        this.endsAtFatalLog = endsAtFatalLog;
+            Set<String> knownSymptoms) {
+        this.knownSymptoms = knownSymptoms;
+        this.fatalLines = new FatalLines(field, faults);
         this.steps = new SweepSteps(test, field, load, faults, () -> armed != null && armed.hasSprung());
         this.provocations = new Provocations(test, field, steps, faults, mayHit);
         this.field = field;
@@ -171,7 +165,7 @@ final class Trials {
         List<String> names = point == null ? first.call().node().stream().toList() : point.nodes();
         List<String> nodes = provocations.nodes(first.provocation(), names);
         if (nodes.isEmpty()) {
-            record(attempts, "", false);
+            record(attempts, "", Outcome.NOT_REACHED);
             return;
         }
         String node = dice.oneOf(nodes);
@@ -180,15 +174,12 @@ final class Trials {
         previous = hasSprung() ? latest : previous;
         latest = attempts;
         attempts.get(0).trap = first.at(first.call().occurrence(), role);
-        boolean failed = false;
+        Outcome outcome = Outcome.RECOVERED;
         try {
             chooseRules(node);
-            runAndRecordReactions(node, role, patience);
-            if (endsAtFatalLog) {
-                steps.timed("reading", () -> checkLog(node));
-            }
+            outcome = runAndCheckLog(node, role, patience);
         } catch (SweepSteps.Ended e) {
-            failed = e.ending != Ending.LIMIT;
+            outcome = e.ending == Ending.LIMIT ? Outcome.RECOVERED : Outcome.FAILED;
             // A node may need a restart to serve again after an error, but once it has started, its data must be there.
             boolean excused = e.ending == Ending.DAMAGE
                     && (!mayKill || !steps.hasRecovered())
@@ -197,7 +188,7 @@ final class Trials {
                                     attempt.fault > 0 && attempt.trap.effect().isError() && !attempt.servedOn);
             throw excused ? new SweepSteps.Ended(Ending.REFUSAL, String.valueOf(e.getMessage())) : e;
         } finally {
-            record(attempts, node, failed);
+            record(attempts, node, outcome);
             if (armed != null) {
                 armed.cancel();
                 armed = null;
@@ -205,33 +196,22 @@ final class Trials {
         }
     }
 
-    ErrorReactions reactions() {
-        return new ErrorReactions(reactions);
-    }
-
-    private void runAndRecordReactions(String node, Optional<String> role, Duration patience) {
+    private Outcome runAndCheckLog(String node, Optional<String> role, Duration patience) {
         List<Attempt> errors = latest.stream()
                 .filter(attempt -> attempt.trap.effect().isError())
                 .toList();
-        Set<String> before = errors.isEmpty() ? Set.of() : fatalLines(node);
+        // An error must not excuse the lines from before it.
+        List<String> symptoms = new ArrayList<>(errors.isEmpty() ? List.of() : fatalLines.newSymptoms(node, false));
         try {
             run(node, role, patience);
         } finally {
-            if (errors.stream().anyMatch(attempt -> attempt.fault > 0)) {
-                fatalLines(node).stream()
-                        .filter(line -> !before.contains(line))
-                        .sorted()
-                        .forEach(line -> reactions.add(new ErrorReactions.Line(node, line)));
-            }
+            boolean hadError = errors.stream().anyMatch(attempt -> attempt.fault > 0);
+            steps.timed("reading", () -> symptoms.addAll(fatalLines.newSymptoms(node, hadError)));
         }
-    }
-
-    private Set<String> fatalLines(String node) {
-        LogPatterns common = LogCheck.patterns(node, faults.record());
-        LogPatterns patterns = field.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common;
-        return NodeLogs.last(field.system(), field.cluster(), field.cluster().node(node), LOG_LINES).stream()
-                .filter(patterns::alarms)
-                .collect(Collectors.toSet());
+        if (!knownSymptoms.containsAll(symptoms)) {
+            throw new SweepSteps.Ended(Ending.FATAL_LOG, node + " logged a fatal message");
+        }
+        return symptoms.isEmpty() ? Outcome.RECOVERED : Outcome.KNOWN_FATAL_LOG;
     }
 
     private void run(String node, Optional<String> role, Duration patience) {
@@ -298,16 +278,6 @@ final class Trials {
 
     private DiskHelper disk(String node) {
         return DiskHelper.on(field.cluster(), field.cluster().node(node));
-    }
-
-    /** The verdict searches all logs in the end, but cannot tell which trial has caused a line. */
-    private void checkLog(String node) {
-        Set<String> lines = fatalLines(node);
-        Set<String> checked = Objects.requireNonNullElse(checkedLines.put(node, lines), Set.of());
-        if (lines.stream()
-                .anyMatch(line -> !checked.contains(line) && !reactions().excuses(node, line))) {
-            throw new SweepSteps.Ended(Ending.FATAL_LOG, node + " logged a fatal message");
-        }
     }
 
     /** A provocation that has run to its end is one more census of its calls. */
@@ -393,13 +363,13 @@ final class Trials {
         return index > 0 && !trial.get(index).trap.provocation().equals(ProvokedTrap.RECOVERY);
     }
 
-    private void record(List<Attempt> trial, String node, boolean failed) {
+    private void record(List<Attempt> trial, String node, Outcome ofTrial) {
         IntStream.range(0, trial.size())
                 .filter(i -> trial.get(i).wasArmed || !isFollower(trial, i))
-                .forEach(i -> record(trial.get(i), node, failed));
+                .forEach(i -> record(trial.get(i), node, ofTrial));
     }
 
-    private void record(Attempt attempt, String node, boolean failed) {
+    private void record(Attempt attempt, String node, Outcome ofTrial) {
         ProvokedTrap trap = attempt.trap;
         boolean sprung = attempt.fault > 0;
         Trial trial = new Trial(
@@ -407,20 +377,20 @@ final class Trials {
                 trap.call().occurrence(),
                 node,
                 sprung ? "F" + attempt.fault : null,
-                sprung ? outcome(attempt, failed) : Outcome.NOT_REACHED,
+                sprung ? outcome(attempt, ofTrial) : Outcome.NOT_REACHED,
                 attempt.acknowledged,
                 sprung && steps.readBacks() > attempt.readBacks);
         LOG.info("trial {} on {}: {}", trap.text(), node, trial.outcome());
         done.add(trial);
     }
 
-    private Outcome outcome(Attempt attempt, boolean failed) {
+    private Outcome outcome(Attempt attempt, Outcome ofTrial) {
         Optional<Evidence> proof = faults.proof(attempt.fault);
         if (proof.isEmpty()) {
             return Outcome.NOT_PROVED;
         }
         boolean whole = attempt.trap.effect() == TrapEffect.TORN
                 && !Loss.isTorn(proof.get().measurements());
-        return failed ? Outcome.FAILED : whole ? Outcome.NOTHING_TO_TEAR : Outcome.RECOVERED;
+        return whole && ofTrial == Outcome.RECOVERED ? Outcome.NOTHING_TO_TEAR : ofTrial;
     }
 }
