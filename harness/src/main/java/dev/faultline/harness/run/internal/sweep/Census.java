@@ -83,8 +83,13 @@ final class Census {
         }
     }
 
-    synchronized void forget(String provocation) {
+    /** Returns whether a provocation led to a call that none of the others did, and otherwise removes its points. */
+    synchronized boolean keepIfNew(String provocation, Predicate<String> others) {
+        if (!calls(others.and(other -> !other.equals(provocation))).containsAll(calls(provocation::equals))) {
+            return true;
+        }
         unfolded.values().removeIf(point -> point.provocation().equals(provocation));
+        return false;
     }
 
     private static Point merged(Point first, Point other) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,11 +103,8 @@ final class CensusTaker {
         return (int) Math.min(SHORT_LAG, Math.ceil(provocations.lagRate() * SHORT_LAG_TIME_MAX.toSeconds()));
     }
 
-    /** A node is taken to have received a full copy if it made a call that nothing else provokes. */
+    /** New calls after the short lag need not be a full copy, because a node that catches up may take a snapshot of its own. */
     private void observeLag(List<String> group) {
-        Set<String> usual = census.calls(provocation ->
-                !provocations.actions().contains(provocation) && ProvokedTrap.missedWrites(provocation) == 0);
-        Predicate<Integer> copied = writes -> !usual.containsAll(census.calls(ProvokedTrap.lag(writes)::equals));
         if (!observe(ProvokedTrap.lag(shortLag()), group)) {
             leftOut.accept(
                     "the crash points of a node that catches up: the others must accept writes while a follower is down");
@@ -117,20 +113,17 @@ final class CensusTaker {
         boolean affordable = hasTimeForCensus()
                 && provocations.lagNanos() * LONG_LAG / shortLag()
                         < test.shape().timeLimit().toNanos() / LAG_PARTS;
-        int writes = !copied.test(shortLag())
-                        && canProvoke(test, ProvokedTrap.lag(LONG_LAG))
-                        && affordable
-                        && observe(ProvokedTrap.lag(LONG_LAG), group)
-                ? LONG_LAG
-                : shortLag();
-        if (!copied.test(writes) && provocations.lagNanos() > 0) {
-            // Without a full copy, the long lag is only a slow way to the points of the short one.
-            census.forget(ProvokedTrap.lag(LONG_LAG));
+        String longLag = ProvokedTrap.lag(LONG_LAG);
+        boolean lagged = affordable && canProvoke(test, longLag) && observe(longLag, group);
+        // Without calls of its own, the long lag is only a slow way to the points of the short one.
+        boolean copied = lagged
+                && census.keepIfNew(longLag, other -> !provocations.actions().contains(other));
+        if (!copied && provocations.lagNanos() > 0) {
             leftOut.accept(String.format(
                     Locale.ROOT,
-                    "the crash points of a full copy: a node that missed %,d writes made no new file call;"
-                            + " allow more time, or configure the system to keep a shorter log",
-                    writes));
+                    "the crash points of a full copy, if a node must miss more than %,d writes to need one: %sconfigure the system to keep a shorter log",
+                    lagged ? LONG_LAG : shortLag(),
+                    lagged ? "" : "allow more time for the register workload, or "));
         }
     }
 

@@ -31,6 +31,18 @@ class CensusTest {
     }
 
     @Test
+    void a_long_lag_is_kept_only_for_a_call_that_the_short_one_lacks() {
+        see("lag-1000", "sync log", "sync snapshot");
+        see("lag-12000", "sync log", "sync snapshot");
+        assertThat(census.keepIfNew("lag-12000", any -> true)).isFalse();
+        assertThat(census.points()).hasSize(2);
+
+        see("lag-12000", "sync log", "rename copy");
+        assertThat(census.keepIfNew("lag-12000", any -> true)).isTrue();
+        assertThat(census.points()).hasSize(4);
+    }
+
+    @Test
     void random_names_of_files_and_directories_are_folded() {
         census.addStart(calls("create state.lock"));
         for (String name : List.of("qWxzRt", "#", "abcde#")) {
