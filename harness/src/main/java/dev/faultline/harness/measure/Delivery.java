@@ -116,7 +116,13 @@ final class Delivery {
                             "This machine was saturated (load %.1f per processor)%s: %s, stop other work or use a"
                                     + " larger machine.",
                             conditions.loadPerProcessor(),
-                            busy >= BUSY ? format(", and its %,d clients were busy", clients) : "",
+                            busy >= BUSY
+                                    ? format(
+                                            clients == 1
+                                                    ? ", and its %,d client was busy"
+                                                    : ", and its %,d clients were busy",
+                                            clients)
+                                    : "",
                             lower));
         }
         if (!conditions.dropped().isEmpty()) {
