@@ -225,6 +225,42 @@ class CrashPointsIT {
         }
     }
 
+    @Test
+    void an_error_does_not_excuse_the_same_panic_after_a_kill() throws Exception {
+        String system = system(PANICS.replace("$$f; done", "$$f || exit 1; done"));
+        String sweep = "run " + SHORT + " --time-limit=1 --faults=kill";
+        String error = "--trap=eio rename a during restart";
+
+        assertThat(run(0, sweep, system, error).folder().path().resolve("error-reactions.json"))
+                .content()
+                .contains("panic");
+        assertThat(run(1, sweep, system, error, "--trap=kill rename a during restart")
+                        .verdict()
+                        .sentence())
+                .contains("an unfinished update");
+    }
+
+    /** After a restart, the script hides the data for longer than a sweep waits, and then restores it. */
+    private static final String LATE =
+            "[ -e started ] && { (sleep 8; redis-cli swapdb 0 1) & redis-server --port 7000 --appendonly yes &"
+                    + " until redis-cli -p 7000 swapdb 0 1 | grep -q OK; do sleep 0.1; done; redis-cli -p 7000 shutdown; }; touch started";
+
+    @Test
+    void a_sweep_that_late_data_ends_before_its_first_trap_does_not_pass() throws Exception {
+        Harness run = run(2, "run " + SHORT + " --time-limit=40", system(LATE), "--trap=kill everywhere");
+
+        assertThat(run.verdict().sentence()).contains("the sweep ended before any trap sprang");
+    }
+
+    @Test
+    void a_short_sweep_says_what_it_has_left_out() throws Exception {
+        Harness run = run(0, "run " + SHORT + " --time-limit=1", system(BY_RENAME), "--trap=kill everywhere");
+
+        assertThat(run.output().replaceAll("\\s+", " "))
+                .contains(
+                        "pairs of crash point and effect", "the crash points of restart (the census needs more time)");
+    }
+
     /** The script drops all data if it finds that two starts in a row were interrupted. */
     private static final String FORGETS =
             "[ -e second ] && rm -rf appendonly*; [ -e first ] && touch second; touch first; " + BY_RENAME

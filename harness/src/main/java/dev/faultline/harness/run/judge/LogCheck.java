@@ -32,6 +32,11 @@ public final class LogCheck {
             // UndefinedBehaviorSanitizer prints no summary under GCC. A recovered panic of Go has no column number.
             .alarm("\\.(?:c|cc|cpp|cxx|h|hh|hpp|tcc|inc):\\d+:\\d+: runtime error: ");
 
+    /** A sound store detects a torn write by its checksum, says so, and cuts it off. A line with a sign of a crash still counts. */
+    private static final String REPAIRED =
+            "(?i)^(?!.*(?:panic|fatal|emerg|assert|terminate|sig(?:segv|abrt|bus)| C \\| |not repair|cannot|failed to))"
+                    + "(?=.*(?:corrupt|checksum|crc)).*\\b(?:truncat|discard|drop|skip|ignor|repair)";
+
     private LogCheck() {}
 
     /**
@@ -93,7 +98,10 @@ public final class LogCheck {
         for (String line : expected) {
             patterns = patterns.ignore(line);
         }
-        return patterns;
+        boolean torn = faults.faults().stream()
+                .anyMatch(applies.and(
+                        fault -> fault.includes("disk") && fault.shape().endsWith("torn")));
+        return torn ? patterns.ignore(REPAIRED) : patterns;
     }
 
     /** Names the nodes whose log is missing or empty, since such a log cannot show that no fatal error occurred. */

@@ -78,9 +78,9 @@ public record SweepRecord(
     /** What became of a trial. */
     public enum Outcome {
         RECOVERED,
-        /** Data was missing afterwards, the node logged a fatal message, or the cluster did not serve again. The run's verdict says whether that is a violation. */
+        /** Data was missing afterwards, a node logged a fatal message, or the cluster did not serve again. The run's verdict says whether that is a violation. */
         FAILED,
-        /** The node logged a fatal message that the hunt has reported already. It recovered, so the sweep went on. */
+        /** A node logged a fatal message that the hunt has reported already. The cluster recovered, so the sweep went on. */
         KNOWN_FATAL_LOG,
         /** The provocation did not lead to the call this time. */
         NOT_REACHED,
@@ -101,7 +101,7 @@ public record SweepRecord(
         LIMIT,
         /** A read lacked an acknowledged write. */
         LOSS,
-        /** The node of a trial logged a fatal message. */
+        /** A node logged a fatal message during a trial. */
         FATAL_LOG,
         /** The cluster did not recover or serve again. */
         DAMAGE,

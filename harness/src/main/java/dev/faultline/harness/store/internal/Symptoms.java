@@ -4,6 +4,7 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,9 +15,7 @@ import java.util.stream.Stream;
 
 /** Names what is wrong with a run in words that stay the same from run to run, such as {@code set: lost}. */
 public final class Symptoms {
-    /** How the symptoms of fatal log lines begin. */
-    public static final String OF_LOGS = "logs: ";
-
+    private static final String OF_LOGS = "logs: ";
     private static final int CHARS_MAX = 120;
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
     private static final Pattern NAMED_CHECK = Pattern.compile("the check (\".*?\") (?:never|was never|gave no) ");
@@ -48,7 +47,13 @@ public final class Symptoms {
 
     /** The symptom of a run in which a node has logged this fatal line. */
     public static String ofLogLine(String line) {
-        return OF_LOGS + folded(line.strip());
+        // The check of the logs decodes them as ISO 8859-1.
+        return OF_LOGS + folded(new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).strip());
+    }
+
+    /** Whether there are symptoms, and all of them are fatal log lines. */
+    public static boolean areOnlyLogLines(List<String> symptoms) {
+        return !symptoms.isEmpty() && symptoms.stream().allMatch(symptom -> symptom.startsWith(OF_LOGS));
     }
 
     /** One line of each kind that made the check of the logs fail. */

@@ -2,15 +2,19 @@ package dev.faultline.harness.run.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.sanity.LogPatterns;
+import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ErrorReactions;
+import dev.faultline.harness.store.internal.Symptoms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +56,11 @@ class LogsOfBrokenDisksTest {
         "disk, flip, C | etcdserver: read wal error (unexpected block type 6) and cannot be repaired, true",
         "disk, lose, C | etcdmain: wal: max entry size limit exceeded, false",
         "disk, torn, C | etcdmain: proto: Record: illegal tag 0 (wire type 0), false",
+        "disk, torn, WARN checksum mismatch in the last record; truncating, true",
+        "disk, trap-torn, dropping a corrupt record, true",
+        "disk, trap-kill, dropping a corrupt record, false",
+        "disk, torn, FATAL dropping a corrupt record, false",
+        "disk, torn, ERROR checksum mismatch in page 7, false",
         "disk, truncate, fatal error: fault, true",
         "disk, flip, panic: index out of range, false",
         "disk, full, panic: no space left on device, true",
@@ -105,6 +114,19 @@ class LogsOfBrokenDisksTest {
                 .write(new RunFolder(path));
 
         assertThat(passes(faults("disk", "trap-full"), "n1", line, false)).isEqualTo(passes);
+    }
+
+    @Test
+    void a_sweep_and_the_verdict_give_a_line_the_same_symptom() throws IOException {
+        String line = "  panic: no reply within 30 µs";
+        RunFolder folder = new RunFolder(path);
+        Files.writeString(Files.createDirectories(folder.logs("n1")).resolve("db.log"), line);
+
+        Finding found = LogCheck.judge(folder, faults("kill", "nodes"), common -> common, false);
+
+        List<?> messages = (List<?>) found.details().get(LogPatterns.MESSAGES);
+        assertThat(Symptoms.ofLogLine(line))
+                .isEqualTo("logs: " + Symptoms.folded(messages.get(0).toString()));
     }
 
     private boolean passes(FaultsRecord faults, String node, String line, boolean oldRules) throws IOException {

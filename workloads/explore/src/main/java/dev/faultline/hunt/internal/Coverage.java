@@ -71,7 +71,13 @@ public final class Coverage {
         aged |= seen.createdFilesUndisturbed();
         agedInVain |=
                 result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed();
-        if (result.suspicious() && suspicious == null) {
+        // The round that repeats a sweep's failed trial names the trap to blame, and has a short command.
+        boolean repeats = suspicious != null
+                && suspicious.number() + 1 == result.number()
+                && seen.sweep()
+                        .filter(sweep -> sweep.record().pairs().isEmpty())
+                        .isPresent();
+        if (result.suspicious() && (suspicious == null || repeats)) {
             suspicious = result;
         }
         if (listed.size() < (result.kind() == VerdictKind.VALID ? LISTED_MAX : 2 * LISTED_MAX)) {

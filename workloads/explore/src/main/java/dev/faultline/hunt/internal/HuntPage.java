@@ -187,7 +187,7 @@ public record HuntPage(Path folder) {
     private static Html sign(Html html, PairState state) {
         String color = switch (state) {
             case PASSED -> "good";
-            case VIOLATION -> "bad";
+            case VIOLATION, DAMAGE -> "bad";
             case REFUSED, INCONCLUSIVE, NO_DATA -> "unsure";
             default -> "q";
         };

@@ -53,15 +53,16 @@ final class PairCoverage {
         if (!sweep.pairs().isEmpty()) {
             censuses.put(round.workload(), sweep);
         }
-        boolean onlyLogs = round.symptoms().stream().allMatch(symptom -> symptom.startsWith(Symptoms.OF_LOGS));
-        boolean located = sweep.trials().stream()
-                .map(Trial::outcome)
-                .anyMatch(outcome -> onlyLogs ? outcome.isFailure() : outcome == Outcome.FAILED);
-        boolean trusted = round.violated() ? located : stopped || round.isConclusive();
+        // A sweep reads the logs after each trial, so a fatal line casts no doubt on the other trials.
+        boolean located = (Symptoms.areOnlyLogLines(round.symptoms()) && round.isConclusive() && !round.suspicious())
+                || sweep.trials().stream().anyMatch(trial -> trial.outcome() == Outcome.FAILED);
+        boolean trusted = round.violated()
+                ? located
+                : stopped || round.isConclusive() || (located && damaged(round, swept) && !round.undecided());
         for (Trial trial : sweep.trials()) {
             tried.merge(
                     trial.pair(), state(trial, round, swept, trusted), BinaryOperator.minBy(Comparator.naturalOrder()));
-            if (round.violated() || swept.givenUp() != null) {
+            if (round.violated() || round.suspicious() || swept.givenUp() != null) {
                 suspected.add(trial.pair());
             }
         }
@@ -80,14 +81,25 @@ final class PairCoverage {
     private static PairState state(Trial trial, RoundResult round, Swept swept, boolean trusted) {
         return switch (trial.outcome()) {
             case RECOVERED -> !trusted ? PairState.INCONCLUSIVE : trial.counts() ? PairState.PASSED : PairState.NO_DATA;
-            case FAILED, KNOWN_FATAL_LOG ->
-                round.violated()
-                        ? PairState.VIOLATION
-                        : swept.leftNodeDown() && swept.givenUp() == null ? PairState.REFUSED : PairState.INCONCLUSIVE;
+            case FAILED, KNOWN_FATAL_LOG -> ofFailure(round, swept);
             case NOT_REACHED -> PairState.NOT_REACHED;
             case NOTHING_TO_TEAR -> PairState.NOTHING_TO_TEAR;
             case NOT_PROVED -> PairState.INCONCLUSIVE;
         };
+    }
+
+    private static PairState ofFailure(RoundResult round, Swept swept) {
+        if (round.violated()) {
+            return PairState.VIOLATION;
+        }
+        if (damaged(round, swept)) {
+            return PairState.DAMAGE;
+        }
+        return swept.leftNodeDown() && swept.givenUp() == null ? PairState.REFUSED : PairState.INCONCLUSIVE;
+    }
+
+    private static boolean damaged(RoundResult round, Swept swept) {
+        return round.suspicious() && swept.record().ending() == SweepRecord.Ending.DAMAGE;
     }
 
     private Map<Pair, PairState> states() {

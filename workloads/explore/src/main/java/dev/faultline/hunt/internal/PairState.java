@@ -6,6 +6,7 @@ import java.util.Locale;
 /** What a hunt knows about an effect at a crash point. If trials disagree, the state that is listed first wins. */
 public enum PairState {
     VIOLATION("✕", "a violation followed", ""),
+    DAMAGE("!", "the cluster did not serve its data again", ""),
     REFUSED(
             "R",
             "the node did not serve again after the disk error, which is allowed",

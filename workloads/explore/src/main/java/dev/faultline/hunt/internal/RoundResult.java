@@ -16,7 +16,6 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.FailedStarts;
-import dev.faultline.harness.store.internal.SweepRecord.Ending;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.hunt.internal.Planner.Round;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
@@ -216,14 +215,21 @@ public record RoundResult(
                                 lacksFinalReads(found) || found.details().containsKey(Results.OUTAGE));
     }
 
-    private static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<Swept> sweep) {
+    static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<Swept> sweep) {
         if (sweep.filter(Swept::leftNodeDown).isPresent()) {
             return sweep.orElseThrow().hadOtherCrash(faults);
         }
-        boolean harmed = sweep.map(swept -> swept.record().ending())
-                .filter(List.of(Ending.DAMAGE, Ending.LOSS)::contains)
+        boolean unknown = verdict.kind() == VerdictKind.UNKNOWN;
+        boolean harmed = sweep.map(Swept::record)
+                .filter(record -> switch (record.ending()) {
+                    // The user may have listed the fatal lines as known, and they must not hide the damage.
+                    case DAMAGE -> unknown || Symptoms.areOnlyLogLines(Symptoms.of(verdict));
+                    // Without a trial, the run is UNKNOWN even if the data was only late.
+                    case LOSS -> unknown && !record.trials().isEmpty();
+                    default -> false;
+                })
                 .isPresent();
-        return (harmed && verdict.kind() == VerdictKind.UNKNOWN) || isSuspicious(faults, verdict);
+        return harmed || isSuspicious(faults, verdict);
     }
 
     private static boolean wasRefused(Window fault) {

@@ -192,9 +192,8 @@ final class SweepRounds {
         boolean explained = result.violated() || result.suspicious();
         boolean novel = symptoms.addAll(shown);
         symptoms.addAll(result.symptoms());
-        // After a confirmed violation the hunt cannot pass, so the untried pairs need the time more than the other
-        // workloads do.
-        if (!mustConfirm() || shown.isEmpty()) {
+        // After a confirmed failure the hunt cannot pass, so untried pairs matter more than the other workloads.
+        if (!mustConfirm() || (shown.isEmpty() && !result.suspicious())) {
             time = time.minus(TO_REPLACE_CLUSTER)
                     .minusMillis(sweep.stream()
                             .flatMap(one -> one.millis().values().stream())
@@ -211,7 +210,7 @@ final class SweepRounds {
                 patient = true;
                 trials.removeAll(failed);
             }
-            if (result.violated()) {
+            if (explained) {
                 sweep.ifPresent(this::reopenBystanders);
             }
             gaveUp = false;

@@ -62,10 +62,15 @@ class PairCoverageTest {
     }
 
     private static RoundResult round(String verdict, Swept swept, List<String> symptoms) {
+        return round(1, verdict, swept, symptoms, false);
+    }
+
+    private static RoundResult round(
+            int number, String verdict, Swept swept, List<String> symptoms, boolean suspicious) {
         Observed seen = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept));
 
         return new RoundResult(
-                1,
+                number,
                 "register",
                 "crash-points",
                 6,
@@ -76,7 +81,7 @@ class PairCoverageTest {
                 Map.of("kill", 1L),
                 false,
                 false,
-                false,
+                suspicious,
                 "run",
                 null,
                 symptoms,
@@ -141,6 +146,20 @@ class PairCoverageTest {
                         .crashPoints()
                         .states())
                 .startsWith(PairState.VIOLATION, PairState.INCONCLUSIVE);
+    }
+
+    @Test
+    void unreadable_data_marks_its_pair_and_the_hunt_names_the_round_that_repeats_it() {
+        SweepRecord first = sweep(Ending.DAMAGE, passed("a"), failed("b"));
+        SweepRecord again = new SweepRecord(
+                List.of(), List.of(), List.of(failed("b")), List.of(), Map.of(), Ending.DAMAGE, List.of());
+
+        HuntRecord hunt = hunt(
+                round(1, "unknown", new Swept(first, null, List.of()), List.of(), true),
+                round(2, "unknown", new Swept(again, null, List.of()), List.of(), true));
+
+        assertThat(hunt.crashPoints().states()).startsWith(PairState.PASSED, PairState.DAMAGE);
+        assertThat(hunt.sentence()).startsWith("round 2 may have had an outage");
     }
 
     @Test

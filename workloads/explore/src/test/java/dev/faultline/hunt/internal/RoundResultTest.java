@@ -10,8 +10,10 @@ import dev.faultline.harness.run.internal.verdict.Results;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.SweepRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RoundResultTest {
@@ -45,6 +47,22 @@ class RoundResultTest {
 
         assertThat(RoundResult.isSuspicious(recovered, verdict)).isFalse();
         assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
+    }
+
+    private static Optional<Swept> sweep(SweepRecord.Ending ending) {
+        var record = new SweepRecord(List.of(), List.of(), List.of(), List.of(), Map.of(), ending, List.of());
+        return Optional.of(new Swept(record, null, List.of()));
+    }
+
+    @Test
+    void a_fatal_log_line_does_not_hide_that_a_sweep_ended_with_damage() {
+        var faults = new FaultsRecord(List.of(), RECOVERED, List.of());
+        var verdict = verdict("invalid", new VerdictRecord.Found("logs", "invalid", "panic", Map.of()));
+
+        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(SweepRecord.Ending.DAMAGE)))
+                .isTrue();
+        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(SweepRecord.Ending.LIMIT)))
+                .isFalse();
     }
 
     private static VerdictRecord verdict(String word, VerdictRecord.Found... findings) {

@@ -8,6 +8,7 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.internal.action.Execution.Attempt;
 import dev.faultline.harness.fault.internal.action.Execution.Outcome;
 import dev.faultline.harness.fault.internal.action.Execution.State;
+import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.system.Action;
@@ -148,7 +149,7 @@ final class ActionInjection implements Injection {
             String node = entry.getKey();
             Outcome outcome = entry.getValue();
             Optional<Fault> killer = others.stream()
-                    .filter(other -> outcome.state() == State.LOST_PROCESS
+                    .filter(other -> cutsShort(other, outcome.state())
                             && other.restarted().contains(node))
                     .findFirst();
             proved &= outcome.state() == State.SUCCEEDED || killer.isPresent();
@@ -172,6 +173,16 @@ final class ActionInjection implements Injection {
             parts.add("it has no proof command, so its effect was not measured");
         }
         return new Evidence(proved, from, observed, method(), String.join("; ", parts), measurements);
+    }
+
+    /** A command may hang once a trap has hit its node, or report the error that the trap has injected. */
+    private static boolean cutsShort(Fault other, State state) {
+        return switch (state) {
+            case LOST_PROCESS -> true;
+            case RUNNING -> other instanceof Trap;
+            case FAILED -> other instanceof Trap trap && trap.effect().isError();
+            case SUCCEEDED -> false;
+        };
     }
 
     private String method() {

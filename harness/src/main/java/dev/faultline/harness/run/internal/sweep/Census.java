@@ -83,13 +83,9 @@ final class Census {
         }
     }
 
-    /** Returns whether a provocation led to a call that none of the others did, and otherwise removes its points. */
-    synchronized boolean keepIfNew(String provocation, Predicate<String> others) {
-        if (!calls(others.and(other -> !other.equals(provocation))).containsAll(calls(provocation::equals))) {
-            return true;
-        }
-        unfolded.values().removeIf(point -> point.provocation().equals(provocation));
-        return false;
+    /** Whether a provocation led to a call that none of the others did. */
+    boolean hasOwnCall(String provocation, Predicate<String> others) {
+        return !calls(others.and(other -> !other.equals(provocation))).containsAll(calls(provocation::equals));
     }
 
     private static Point merged(Point first, Point other) {

@@ -115,9 +115,8 @@ final class CensusTaker {
                         < test.shape().timeLimit().toNanos() / LAG_PARTS;
         String longLag = ProvokedTrap.lag(LONG_LAG);
         boolean lagged = affordable && canProvoke(test, longLag) && observe(longLag, group);
-        // Without calls of its own, the long lag is only a slow way to the points of the short one.
         boolean copied = lagged
-                && census.keepIfNew(longLag, other -> !provocations.actions().contains(other));
+                && census.hasOwnCall(longLag, other -> !provocations.actions().contains(other));
         if (!copied && provocations.lagNanos() > 0) {
             leftOut.accept(String.format(
                     Locale.ROOT,

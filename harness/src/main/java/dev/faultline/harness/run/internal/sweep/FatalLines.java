@@ -8,31 +8,50 @@ import dev.faultline.harness.store.internal.ErrorReactions;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.NodeLogs;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Tells in which trial a node logged a fatal line. The verdict searches all logs in the end, but cannot tell that. */
 final class FatalLines {
-    private static final int TAIL_LINES = 500;
+    private static final int TAIL_LINES = 2000;
 
     private final Field field;
     private final FaultControl faults;
-    private final Map<String, List<String>> tails = new HashMap<>();
+    private final Map<String, List<String>> tails = new ConcurrentHashMap<>();
     private final List<ErrorReactions.Line> reactions = new CopyOnWriteArrayList<>();
+
+    /** A reaction excuses every line with its text, so it no longer counts once the node has logged that text without an error. */
+    private final Set<ErrorReactions.Line> withoutError = ConcurrentHashMap.newKeySet();
+
+    private Set<String> withoutTraps = Set.of();
 
     FatalLines(Field field, FaultControl faults) {
         this.field = field;
         this.faults = faults;
     }
 
+    /** Notes the lines before the first trap. The verdict reports them, but no trial is to blame for them or for their repetitions. */
+    void skipEarlier() {
+        withoutTraps = newSymptoms(Set.of());
+    }
+
     /**
-     * The symptoms of the fatal lines that a node has logged since the last call.
+     * The symptoms of the fatal lines that the nodes have logged since the last call.
      *
-     * @param hadError whether the node got an I/O error or a full disk meanwhile, at which it may stop deliberately
+     * @param withError the nodes that got an I/O error or a full disk meanwhile, at which they may stop deliberately
      */
-    List<String> newSymptoms(String node, boolean hadError) {
+    Set<String> newSymptoms(Set<String> withError) {
+        Set<String> symptoms = ConcurrentHashMap.newKeySet();
+        field.cluster()
+                .each(field.cluster().names(), node -> symptoms.addAll(newSymptoms(node, withError.contains(node))));
+        symptoms.removeAll(withoutTraps);
+        return symptoms;
+    }
+
+    private List<String> newSymptoms(String node, boolean hadError) {
         LogPatterns common = LogCheck.patterns(node, faults.record());
         LogPatterns patterns = field.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common;
         List<String> tail =
@@ -42,9 +61,7 @@ final class FatalLines {
                 .distinct()
                 .toList();
         tails.put(node, tail);
-        if (hadError) {
-            fatal.forEach(line -> reactions.add(new ErrorReactions.Line(node, line)));
-        }
+        fatal.forEach(line -> (hadError ? reactions : withoutError).add(new ErrorReactions.Line(node, line)));
         return fatal.stream()
                 .filter(line -> !reactions().excuses(node, line))
                 .map(Symptoms::ofLogLine)
@@ -61,11 +78,13 @@ final class FatalLines {
                 return now.subList(now.get(shared - 1).equals(last) ? shared : shared - 1, now.size());
             }
         }
-        return now.stream().filter(line -> !before.contains(line)).toList();
+        Set<String> old = Set.copyOf(before);
+        return now.stream().filter(line -> !old.contains(line)).toList();
     }
 
     /** Any thread may call it. */
     ErrorReactions reactions() {
-        return new ErrorReactions(reactions);
+        return new ErrorReactions(
+                reactions.stream().filter(line -> !withoutError.contains(line)).toList());
     }
 }

@@ -26,14 +26,17 @@ import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.store.internal.SweepRecord.Earlier;
 import dev.faultline.harness.store.internal.SweepRecord.Ending;
+import dev.faultline.harness.store.internal.SweepRecord.Pair;
 import dev.faultline.harness.store.internal.SweepRecord.Point;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,6 +164,8 @@ public final class PointSweep {
             if (e.ending == Ending.DAMAGE || e.ending == Ending.REFUSAL) {
                 faults.addIncident(
                         e.getMessage() + (suspects.isEmpty() ? "" : " after the trap " + trials.latestTraps()));
+            } else if (e.ending != Ending.LIMIT && !hasSprung()) {
+                faults.addIncident("the sweep ended before any trap sprang, because " + e.getMessage());
             }
         } catch (RuntimeException | Error e) {
             LOG.error("the sweep went wrong", e);
@@ -188,6 +193,7 @@ public final class PointSweep {
     private Ending sweep() {
         CensusTaker taker = new CensusTaker(test, field, calls, census, trials.provocations, deadline, leftOut::add);
         steps.timed("census", () -> taker.take(earlier.points(), trials.mayKill));
+        trials.fatalLines.skipEarlier();
         if (earlier.givesUpEarly()) {
             faults.giveUpEarly();
         }
@@ -224,6 +230,7 @@ public final class PointSweep {
 
     /** Some damage shows only at the next restart, or needs a write to be torn in the right place, so the traps are repeated. */
     private Ending repeat() {
+        trials.fatalLines.skipEarlier();
         List<List<TrialOrder.Choice>> chains = new ArrayList<>();
         for (ProvokedTrap trap : named) {
             if (!trap.provocation().equals(ProvokedTrap.RECOVERY)) {
@@ -259,11 +266,15 @@ public final class PointSweep {
         }
     }
 
+    private boolean hasSprung() {
+        return trials.done().stream().anyMatch(trial -> trial.fault() != null);
+    }
+
     private void finish() {
         if (load.acknowledged() == 0) {
             leftOut.add("lost data: the workload writes nothing, so choose one that does");
         }
-        if (named.isEmpty() && trials.done().stream().allMatch(trial -> trial.fault() == null)) {
+        if (named.isEmpty() && !hasSprung()) {
             faults.addIncident("no trap sprang, so the nodes may not write to their data directory");
         }
         for (PlanEntry entry : test.plan().faults()) {
@@ -305,14 +316,15 @@ public final class PointSweep {
                         one.acknowledged(),
                         one.read() || readLater))
                 .toList();
-        new SweepRecord(
-                        points,
-                        order.pairs(points),
-                        all,
-                        leftOut.stream().distinct().toList(),
-                        steps.millis(),
-                        ending,
-                        suspects)
+        List<Pair> pairs = order.pairs(points);
+        Set<Pair> counted = all.stream().filter(Trial::counts).map(Trial::pair).collect(Collectors.toSet());
+        long unchecked = pairs.stream().filter(pair -> !counted.contains(pair)).count();
+        if (unchecked > 0) {
+            SkippedChecks.add(
+                    folder, unchecked + " of " + pairs.size() + " pairs of crash point and effect (see sweep.json)");
+        }
+        leftOut.forEach(line -> SkippedChecks.add(folder, line.replaceFirst(": (.*)", " ($1)")));
+        new SweepRecord(points, pairs, all, leftOut.stream().distinct().toList(), steps.millis(), ending, suspects)
                 .write(folder);
     }
 

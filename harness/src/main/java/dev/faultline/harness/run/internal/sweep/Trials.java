@@ -18,8 +18,8 @@ import dev.faultline.harness.store.internal.SweepRecord.Point;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
 import dev.faultline.harness.time.Dice;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -197,19 +197,17 @@ final class Trials {
     }
 
     private Outcome runAndCheckLog(String node, Optional<String> role, Duration patience) {
-        List<Attempt> errors = latest.stream()
-                .filter(attempt -> attempt.trap.effect().isError())
-                .toList();
-        // An error must not excuse the lines from before it.
-        List<String> symptoms = new ArrayList<>(errors.isEmpty() ? List.of() : fatalLines.newSymptoms(node, false));
+        Set<String> symptoms = new HashSet<>();
         try {
             run(node, role, patience);
         } finally {
-            boolean hadError = errors.stream().anyMatch(attempt -> attempt.fault > 0);
-            steps.timed("reading", () -> symptoms.addAll(fatalLines.newSymptoms(node, hadError)));
+            boolean hadError = latest.stream()
+                    .anyMatch(attempt ->
+                            attempt.fault > 0 && attempt.trap.effect().isError());
+            steps.timed("reading", () -> symptoms.addAll(fatalLines.newSymptoms(hadError ? Set.of(node) : Set.of())));
         }
         if (!knownSymptoms.containsAll(symptoms)) {
-            throw new SweepSteps.Ended(Ending.FATAL_LOG, node + " logged a fatal message");
+            throw new SweepSteps.Ended(Ending.FATAL_LOG, "a node logged a fatal message");
         }
         return symptoms.isEmpty() ? Outcome.RECOVERED : Outcome.KNOWN_FATAL_LOG;
     }

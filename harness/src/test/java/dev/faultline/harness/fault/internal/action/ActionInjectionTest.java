@@ -11,6 +11,9 @@ import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.StagedCluster;
 import dev.faultline.harness.fault.Target;
+import dev.faultline.harness.fault.Trigger;
+import dev.faultline.harness.fault.internal.trap.Trap;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.system.Action;
@@ -19,6 +22,7 @@ import dev.faultline.harness.time.Seed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -167,16 +171,19 @@ class ActionInjectionTest {
 
     /** The evidence of an action during which a kill of that node was active. */
     private Evidence duringKillOf(String node, Action action) {
-        List<Fault> kill = List.of(new Kill(new TreeSet<>(List.of(node))));
+        return during(new Kill(new TreeSet<>(List.of(node))), action);
+    }
+
+    private Evidence during(Fault other, Action action) {
         Injection injection = onN1(action).inject(staged.field.among(new OtherFaults() {
             @Override
             public List<Fault> active() {
-                return kill;
+                return List.of(other);
             }
 
             @Override
             public List<Fault> met() {
-                return kill;
+                return List.of(other);
             }
         }));
         injection.observe();
@@ -209,6 +216,24 @@ class ActionInjectionTest {
 
         assertThat(evidence.proved()).isFalse();
         assertThat(evidence.summary()).contains("the command had not finished");
+    }
+
+    private static Fault trap(TrapEffect effect, String node) {
+        return new Trap(effect, 0, Optional.of(new Trigger.FileCall("write", "log", 1, Optional.of(node), false)));
+    }
+
+    @Test
+    void a_trap_on_its_node_cuts_short_a_command_that_hangs_or_reports_the_error() {
+        Action hangs = Action.maintenance("tidy", (node, cluster, timeout) -> {
+            new CountDownLatch(1).await();
+            return "finished";
+        });
+        Action fails = Action.maintenance("tidy", REFUSED);
+
+        assertThat(List.of(during(trap(TrapEffect.KILL, "n1"), hangs), during(trap(TrapEffect.EIO, "n1"), fails)))
+                .allMatch(Evidence::proved);
+        assertThat(List.of(during(trap(TrapEffect.KILL, "n2"), hangs), during(trap(TrapEffect.KILL, "n1"), fails)))
+                .noneMatch(Evidence::proved);
     }
 
     @Test

@@ -31,15 +31,13 @@ class CensusTest {
     }
 
     @Test
-    void a_long_lag_is_kept_only_for_a_call_that_the_short_one_lacks() {
+    void only_a_call_that_the_short_lag_lacks_shows_a_full_copy() {
         see("lag-1000", "sync log", "sync snapshot");
         see("lag-12000", "sync log", "sync snapshot");
-        assertThat(census.keepIfNew("lag-12000", any -> true)).isFalse();
-        assertThat(census.points()).hasSize(2);
+        assertThat(census.hasOwnCall("lag-12000", any -> true)).isFalse();
 
         see("lag-12000", "sync log", "rename copy");
-        assertThat(census.keepIfNew("lag-12000", any -> true)).isTrue();
-        assertThat(census.points()).hasSize(4);
+        assertThat(census.hasOwnCall("lag-12000", any -> true)).isTrue();
     }
 
     @Test
