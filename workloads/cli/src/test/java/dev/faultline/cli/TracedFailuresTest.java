@@ -114,6 +114,14 @@ class TracedFailuresTest {
     }
 
     @Test
+    void a_default_hunt_sends_a_program_only_the_basic_workloads() throws IOException {
+        List<String> out =
+                execute(2, "hunt --system=lock-step --nodes=1 --faults=kill --rounds=1 --seed=1", system("pass"));
+
+        assertThat(String.join("\n", out)).contains("these workloads had no round: register;");
+    }
+
+    @Test
     void a_hunt_needs_a_required_check_in_only_one_round_and_lists_those_that_never_held() throws IOException {
         String checks = "emit('sim', type='sometimes', name='restarts', holds=restarted, required=True);"
                 + " emit('sim', type='sometimes', name='never', holds=False)";

@@ -22,6 +22,7 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.systems.simulated.LockStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -76,6 +77,9 @@ public record Guarantees(
             List.of(TrapEffect.EIO),
             "disk:full",
             List.of(TrapEffect.FULL));
+
+    /** A lock-step program does not say which operations it knows, and may crash on the others. */
+    private static final List<String> BASIC_WORKLOADS = List.of("register", "set");
 
     private static final List<String> DEFAULT_FAULTS =
             List.of("kill", "pause", "partition", "slow", "loss", "connection");
@@ -191,8 +195,9 @@ public record Guarantees(
 
     private static boolean isClaimed(SystemUnderTest system, Check check) {
         Options resolved = Allowed.options(check.options(), system, check.workload());
+        boolean assumed = !(system instanceof LockStep) || BASIC_WORKLOADS.contains(check.name());
         return !check.workload().isHuntedOnlyByName(system)
-                && (check.isNamed() || check.workload().isGuaranteedBy(system, resolved));
+                && (check.isNamed() || (assumed && check.workload().isGuaranteedBy(system, resolved)));
     }
 
     /** The options that the system or this workload declares, if it allows their values. */
