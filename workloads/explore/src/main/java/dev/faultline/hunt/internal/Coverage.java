@@ -74,9 +74,7 @@ public final class Coverage {
         // The round that repeats a sweep's failed trial names the trap to blame, and has a short command.
         boolean repeats = suspicious != null
                 && suspicious.number() + 1 == result.number()
-                && seen.sweep()
-                        .filter(sweep -> sweep.record().pairs().isEmpty())
-                        .isPresent();
+                && seen.sweep().filter(Swept::isConfirmation).isPresent();
         if (result.suspicious() && (suspicious == null || repeats)) {
             suspicious = result;
         }

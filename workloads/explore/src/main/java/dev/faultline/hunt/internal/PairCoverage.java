@@ -3,7 +3,6 @@ package dev.faultline.hunt.internal;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
 import dev.faultline.harness.store.internal.SweepRecord;
-import dev.faultline.harness.store.internal.SweepRecord.Outcome;
 import dev.faultline.harness.store.internal.SweepRecord.Pair;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
 import dev.faultline.harness.store.internal.Symptoms;
@@ -50,12 +49,16 @@ final class PairCoverage {
     /** @param stopped whether the round is inconclusive because the hunt was stopped */
     void add(RoundResult round, Swept swept, boolean stopped) {
         SweepRecord sweep = swept.record();
-        if (!sweep.pairs().isEmpty()) {
+        if (!swept.isConfirmation()) {
             censuses.put(round.workload(), sweep);
+        } else if (round.violated() || round.suspicious()) {
+            previous.flatMap(before -> before.observed().sweep()).stream()
+                    .flatMap(before -> Swept.bystanders(Swept.failed(before.record()), sweep).stream())
+                    .forEach(trial -> tried.remove(trial.pair()));
         }
         // A sweep reads the logs after each trial, so a fatal line casts no doubt on the other trials.
         boolean located = (Symptoms.areOnlyLogLines(round.symptoms()) && round.isConclusive() && !round.suspicious())
-                || sweep.trials().stream().anyMatch(trial -> trial.outcome() == Outcome.FAILED);
+                || !Swept.failed(sweep).isEmpty();
         boolean trusted = round.violated()
                 ? located
                 : stopped || round.isConclusive() || (located && damaged(round, swept) && !round.undecided());

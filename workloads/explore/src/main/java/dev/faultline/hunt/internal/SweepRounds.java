@@ -211,7 +211,7 @@ final class SweepRounds {
                 trials.removeAll(failed);
             }
             if (explained) {
-                sweep.ifPresent(this::reopenBystanders);
+                sweep.ifPresent(confirmation -> trials.removeAll(Swept.bystanders(failed, confirmation)));
             }
             gaveUp = false;
             return;
@@ -222,9 +222,7 @@ final class SweepRounds {
         sweep.ifPresent(one -> {
             points = one.points();
             trials.addAll(one.trials());
-            failed = one.trials().stream()
-                    .filter(trial -> trial.outcome() == Outcome.FAILED)
-                    .toList();
+            failed = Swept.failed(one);
             boolean givenUp = result.observed().sweep().map(Swept::givenUp).isPresent();
             suspects = novel || givenUp || one.ending() == Ending.DAMAGE ? one.suspects() : List.of();
             if (!mustConfirm() && one.ending() == Ending.REFUSAL) {
@@ -252,21 +250,5 @@ final class SweepRounds {
             }
         }
         return crashes;
-    }
-
-    /** A pair that only shared its trial with the cause of a failure is still untried. */
-    private void reopenBystanders(SweepRecord confirmation) {
-        List<Pair> causes = confirmation.trials().stream()
-                .filter(trial -> trial.outcome() == Outcome.FAILED)
-                .map(Trial::pair)
-                .toList();
-        List<Trial> bystanders = failed.stream()
-                .filter(trial -> causes.stream()
-                        .noneMatch(cause -> cause.call().equals(trial.pair().call())
-                                && cause.file().equals(trial.pair().file())))
-                .toList();
-        if (bystanders.size() < failed.size()) {
-            trials.removeAll(bystanders);
-        }
     }
 }

@@ -50,6 +50,28 @@ public record Swept(SweepRecord record, @Nullable String givenUp, List<String> o
         return trial.counts() && trial.outcome() == Outcome.RECOVERED;
     }
 
+    static List<Trial> failed(SweepRecord sweep) {
+        return sweep.trials().stream()
+                .filter(trial -> trial.outcome() == Outcome.FAILED)
+                .toList();
+    }
+
+    /** The failed trials that only shared a restart with the one that has failed again. Their pairs are still untried. */
+    static List<Trial> bystanders(List<Trial> failed, SweepRecord confirmation) {
+        List<Trial> others = failed.stream()
+                .filter(trial -> failed(confirmation).stream()
+                        .map(Trial::pair)
+                        .noneMatch(cause -> cause.call().equals(trial.pair().call())
+                                && cause.file().equals(trial.pair().file())))
+                .toList();
+        return others.size() < failed.size() ? others : List.of();
+    }
+
+    /** Whether the round only repeated named traps, and so took no census. */
+    boolean isConfirmation() {
+        return record.pairs().isEmpty();
+    }
+
     /** Whether a node has exited by itself, other than that of the last trial after its fault. */
     boolean hadOtherCrash(FaultsRecord faults) {
         String node = record.trials().stream().map(Trial::node).reduce("", (first, last) -> last);

@@ -150,7 +150,7 @@ class PairCoverageTest {
 
     @Test
     void unreadable_data_marks_its_pair_and_the_hunt_names_the_round_that_repeats_it() {
-        SweepRecord first = sweep(Ending.DAMAGE, passed("a"), failed("b"));
+        SweepRecord first = sweep(Ending.DAMAGE, passed("a"), failed("b"), failed("c"));
         SweepRecord again = new SweepRecord(
                 List.of(), List.of(), List.of(failed("b")), List.of(), Map.of(), Ending.DAMAGE, List.of());
 
@@ -158,7 +158,7 @@ class PairCoverageTest {
                 round(1, "unknown", new Swept(first, null, List.of()), List.of(), true),
                 round(2, "unknown", new Swept(again, null, List.of()), List.of(), true));
 
-        assertThat(hunt.crashPoints().states()).startsWith(PairState.PASSED, PairState.DAMAGE);
+        assertThat(hunt.crashPoints().states()).startsWith(PairState.PASSED, PairState.DAMAGE, PairState.UNTRIED);
         assertThat(hunt.sentence()).startsWith("round 2 may have had an outage");
     }
 
