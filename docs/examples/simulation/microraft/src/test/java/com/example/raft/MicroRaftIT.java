@@ -21,7 +21,7 @@ class MicroRaftIT {
         assertThat(run).isValid().everyFaultProved();
     }
 
-    @Seeds(values = 17)
+    @Seeds(values = 58)
     @Option("reads=leader-lease")
     void aNewLeaderServesAStaleLeaseRead(ChaosRun run) {
         assertThat(run).isInvalid().because("is not linearizable");
