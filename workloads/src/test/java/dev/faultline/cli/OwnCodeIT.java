@@ -169,11 +169,11 @@ class OwnCodeIT {
     @Test
     void a_crash_makes_even_a_guided_search_fail_and_quotes_the_last_words() throws IOException {
         Terminal.Ended ended = lockStep(
-                beforeAdd("assert body['value'] != 3, 'three is taken'"), "--search", "guided", "--test-count", "2");
+                beforeAdd("assert len(elements) < 2, 'the set is full'"), "--search", "guided", "--test-count", "2");
 
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.out())
-                .anyMatch(line -> line.contains("the program exited with 1: AssertionError: three is taken"));
+                .anyMatch(line -> line.contains("the program exited with 1: AssertionError: the set is full"));
     }
 
     @ParameterizedTest
