@@ -12,6 +12,7 @@ public final class LogText {
     public static final int LINES_SEARCHED = 20_000;
 
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
+    private static final Pattern HEADING = Pattern.compile("\\s*[-=*#]{4}.*[-=*#]{4}\\s*");
     private static final Pattern DATE = Pattern.compile("\\d{4}[-/]\\d\\d[-/]\\d\\d");
 
     /** The frames of the JVM, Node.js and .NET, of Python, of Rust and C, and of Go. */
@@ -137,8 +138,13 @@ public final class LogText {
                 && level(words(withoutColors(line))) == Level.ERROR;
     }
 
+    /** A heading such as {@code ---- Error report ----} is the same for all errors, so it counts only if no other line does. */
     public static Optional<String> firstError(List<String> lines) {
-        return lines.stream().filter(LogText::isError).findFirst();
+        List<String> errors = lines.stream().filter(LogText::isError).toList();
+        return errors.stream()
+                .filter(line -> !HEADING.matcher(line).matches())
+                .findFirst()
+                .or(() -> errors.stream().findFirst());
     }
 
     /** The last lines that are neither blank nor stack frames. */

@@ -26,6 +26,14 @@ class LogTextTest {
     }
 
     @Test
+    void a_heading_is_the_first_error_only_if_nothing_else_is() {
+        String heading = "------ Error report ------";
+
+        assertThat(LogText.firstError(List.of(heading, "ERROR bad page"))).contains("ERROR bad page");
+        assertThat(LogText.firstError(List.of(heading, "bad page"))).contains(heading);
+    }
+
+    @Test
     void added_lines_are_found_after_the_window_has_moved_or_a_line_was_continued() {
         assertThat(LogText.added(List.of("a", "b", "c"), List.of("b", "c", "d")))
                 .containsExactly("d");

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.sweep;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trigger.FaultControl;
+import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.run.judge.LogCheck;
 import dev.faultline.harness.store.internal.ErrorReactions;
 import dev.faultline.harness.store.internal.Symptoms;
@@ -56,7 +57,7 @@ final class FatalLines {
         LogPatterns patterns = field.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common;
         List<String> tail =
                 NodeLogs.last(field.system(), field.cluster(), field.cluster().node(node), TAIL_LINES);
-        List<String> fatal = added(tails.getOrDefault(node, List.of()), tail).stream()
+        List<String> fatal = LogText.added(tails.getOrDefault(node, List.of()), tail).stream()
                 .filter(patterns::alarms)
                 .distinct()
                 .toList();
@@ -66,20 +67,6 @@ final class FatalLines {
                 .filter(line -> !reactions().excuses(node, line))
                 .map(Symptoms::ofLogLine)
                 .toList();
-    }
-
-    /** The lines after the overlap of two tails of a log. A repeated panic has no time stamp, so only its position shows that it is new. */
-    static List<String> added(List<String> before, List<String> now) {
-        for (int shared = Math.min(before.size(), now.size()); shared > 0; shared--) {
-            // The last line may have been incomplete.
-            String last = before.get(before.size() - 1);
-            if (now.get(shared - 1).startsWith(last)
-                    && now.subList(0, shared - 1).equals(before.subList(before.size() - shared, before.size() - 1))) {
-                return now.subList(now.get(shared - 1).equals(last) ? shared : shared - 1, now.size());
-            }
-        }
-        Set<String> old = Set.copyOf(before);
-        return now.stream().filter(line -> !old.contains(line)).toList();
     }
 
     /** Any thread may call it. */
