@@ -13,7 +13,7 @@ import picocli.CommandLine;
 /** The command line accepts every command that the manual shows. */
 class DocumentedCommandsTest {
     private static final Pattern COMMAND =
-            Pattern.compile("\\./faultline ((?:\\\\\\n|[^`\\n|;#<)]|<[=0-9]|(?<=\\S)#)+)");
+            Pattern.compile("\\./faultline ((?:\\\\\\n|[^`\\n|;#<)]|<[=0-9]|(?<=\\S)#|#(?=\\S))+)");
     private static final CommandLine PARSER = Main.commands();
 
     static Stream<String> commands() {
