@@ -95,7 +95,7 @@ public final class HuntCommand implements Callable<Integer> {
             paramLabel = "NAME,...",
             description = "The workloads to run. Name only workloads that check a guarantee which the system claims"
                     + " to provide. Default: the workloads that the Compose file lists, or else those that the system"
-                    + " should pass with its current options.")
+                    + " should pass with its current options (for a lock-step program, register and set).")
     String workloads = "";
 
     @Mixin
