@@ -94,8 +94,9 @@ public final class HuntCommand implements Callable<Integer> {
             defaultValue = "",
             paramLabel = "NAME,...",
             description = "The workloads to run. Name only workloads that check a guarantee which the system claims"
-                    + " to provide. Default: the workloads that the Compose file lists, or else those that the system"
-                    + " should pass with its current options (for a lock-step program, register and set).")
+                    + " to provide. A lock-step program gets register and set unless you name others."
+                    + " Default: the workloads that the Compose file lists, or else those that the system"
+                    + " should pass with its current options.")
     String workloads = "";
 
     @Mixin
