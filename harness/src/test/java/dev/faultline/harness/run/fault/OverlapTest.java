@@ -35,7 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -198,6 +201,20 @@ class OverlapTest {
         perform(1, 2, 3);
         faults.healAll();
         assertThat(stored().faults()).hasSize(3).allMatch(window -> window.healEnd() != null);
+    }
+
+    @Test
+    @Tag("regular")
+    void a_stopped_run_waits_longer_for_three_heals_than_for_one() throws InterruptedException {
+        plan(kill("n1"), isolate("n2"), pause("n3"));
+        perform(1, 2, 3);
+        try (FaultThread thread = new FaultThread(faults)) {
+            CompletableFuture<Void> slowStep =
+                    new CompletableFuture<Void>().completeOnTimeout(null, 11, TimeUnit.SECONDS);
+            thread.invoke(new Invocation(0, Context.FAULTS, 0, "heal", 3), done -> slowStep.join());
+            thread.healAndFinish();
+            assertThat(stored().faults()).hasSize(3).allMatch(window -> window.healEnd() != null);
+        }
     }
 
     @Test
