@@ -1,6 +1,7 @@
 package dev.faultline.suites;
 
 import static java.util.stream.Collectors.joining;
+import static org.awaitility.Awaitility.await;
 
 import dev.faultline.harness.cluster.docker.ImageBuild;
 import dev.faultline.harness.cluster.ssh.SshKey;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -157,12 +159,20 @@ final class LentHosts {
     }
 
     private static LentHosts ofUnits(Path folder, String units) throws IOException, InterruptedException {
-        return new LentHosts(
+        LentHosts hosts = new LentHosts(
                 folder,
                 imageWithSystemd(folder),
                 FOR_SYSTEMD,
                 PREPARATION + ANN + units + SYSTEMD,
                 List.of("--ssh-user=ann", "--host-unit=database"));
+        // Two hosts serve while the third still boots, and its files and processes would then differ after the run.
+        for (String name : hosts.names) {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(
+                            () -> hosts.on(name, "systemctl is-system-running"),
+                            state -> state.matches("running|degraded"));
+        }
+        return hosts;
     }
 
     static String imageWithSystemd(Path folder) throws IOException {
