@@ -73,4 +73,11 @@ class PublishedBugTest {
                             .exists();
                 });
     }
+
+    @Test
+    void every_row_of_an_old_release_names_its_rate() {
+        assertThat(PublishedBug.in(Table.rows()).stream().map(PublishedBug::row).filter(Row::isComposeFile))
+                .isNotEmpty()
+                .noneMatch(row -> row.values("--rate").isEmpty());
+    }
 }
