@@ -9,6 +9,8 @@ public class CpMember extends Member {
         Config config = super.config();
         config.getCPSubsystemConfig()
                 .setCPMemberCount(3)
+                // By default, a member repeats a write whose reply was lost, so the write can take effect twice.
+                .setFailOnIndeterminateOperationState(true)
                 .getRaftAlgorithmConfig()
                 .setLeaderHeartbeatPeriodInMillis(500);
         return config;
