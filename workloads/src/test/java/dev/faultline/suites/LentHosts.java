@@ -166,11 +166,16 @@ final class LentHosts {
                 PREPARATION + ANN + units + SYSTEMD,
                 List.of("--ssh-user=ann", "--host-unit=database"));
         // Two hosts serve while the third still boots, and its files and processes would then differ after the run.
-        for (String name : hosts.names) {
-            await().atMost(Duration.ofMinutes(2))
-                    .until(
-                            () -> hosts.on(name, "systemctl is-system-running"),
-                            state -> state.matches("running|degraded"));
+        try {
+            for (String name : hosts.names) {
+                await().atMost(Duration.ofMinutes(2))
+                        .until(
+                                () -> hosts.on(name, "systemctl is-system-running"),
+                                state -> state.matches("running|degraded"));
+            }
+        } catch (RuntimeException e) {
+            hosts.remove();
+            throw e;
         }
         return hosts;
     }
