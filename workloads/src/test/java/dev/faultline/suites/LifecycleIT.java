@@ -76,6 +76,29 @@ class LifecycleIT {
         assertThat(ours(run.pid())).isEmpty();
     }
 
+    @Test
+    void an_interrupted_run_does_not_wait_for_a_long_operation_timeout() throws Exception {
+        Harness run = Harness.start(
+                results,
+                "run",
+                "--nodes=1",
+                "--faults=pause",
+                "--targets=all",
+                "--fault-interval=1s",
+                "--fault-hold=200s",
+                "--op-timeout=100s",
+                "--time-limit=600");
+        await().atMost(TO_BEGIN).until(() -> run.hasRecorded(":value \"F1 "));
+        run.interrupt();
+        run.exitCode();
+
+        assertThat(run.output()).doesNotContain("not finished after");
+        assertThat(run.hasRecorded("still open when the run was stopped")).isTrue();
+        assertThat(run.verdict().verdict()).isIn("valid", "unknown");
+        assertThat(run.faults().faults()).hasSize(1).allMatch(window -> window.healEnd() != null);
+        assertThat(ours(run.pid())).isEmpty();
+    }
+
     /** Containers and networks that the harness of that process made. */
     private static List<String> ours(long pid) throws Exception {
         List<String> names = new ArrayList<>(Harness.lines("docker", "ps", "-a", "--format", "{{.Names}}"));

@@ -1,5 +1,6 @@
 package dev.faultline.harness.time;
 
+import dev.faultline.harness.internal.Timeouts;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
  */
 public final class Shutdown {
     /** How long a signal waits for the work to end. */
-    public static final long SECONDS_TO_STOP = 60;
+    public static final long SECONDS_TO_STOP = Timeouts.seconds(60).toSeconds();
 
     private static final Thread NO_HOOK = new Thread(() -> {}, "no hook");
 

@@ -311,10 +311,6 @@ public final class FaultProcess {
         return ending;
     }
 
-    int activeCount() {
-        return active.windows().size();
-    }
-
     /** Heals the active faults, the latest first, and then restores the whole cluster. */
     void healAll() {
         ending = true;

@@ -15,10 +15,9 @@ import org.slf4j.LoggerFactory;
 /** Runs the fault process on its own thread, so that injections and measurements do not block the clients. */
 public final class FaultThread implements FaultInvoker {
     private static final Logger LOG = LoggerFactory.getLogger(FaultThread.class);
-    private static final Duration TO_HEAL_ONE = Timeouts.seconds(10);
 
-    /** Of the minute that a stopped run has, this leaves half for the clean-up and the checks. */
-    private static final int AWAITED_HEALS_MAX = 3;
+    /** This is half the time that a run has after a signal. Open operations, the clean-up and the checks share the rest. */
+    private static final Duration TO_HEAL = Timeouts.seconds(30);
 
     private final FaultProcess process;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> Daemons.create("faults", task));
@@ -38,11 +37,10 @@ public final class FaultThread implements FaultInvoker {
 
     @Override
     public void healAndFinish() throws InterruptedException {
-        Duration patience = TO_HEAL_ONE.multipliedBy(Math.max(1, Math.min(process.activeCount(), AWAITED_HEALS_MAX)));
         thread.execute(process::healAll);
         thread.shutdown();
-        if (!thread.awaitTermination(patience.toSeconds(), TimeUnit.SECONDS)) {
-            LOG.warn("healing has not finished after {}; the nodes are shut down anyway", patience);
+        if (!thread.awaitTermination(TO_HEAL.toSeconds(), TimeUnit.SECONDS)) {
+            LOG.warn("healing has not finished after {}; the nodes are shut down anyway", TO_HEAL);
         }
     }
 

@@ -205,15 +205,20 @@ class OverlapTest {
 
     @Test
     @Tag("regular")
-    void a_stopped_run_waits_longer_for_three_heals_than_for_one() throws InterruptedException {
-        plan(kill("n1"), isolate("n2"), pause("n3"));
-        perform(1, 2, 3);
+    void a_stopped_run_heals_a_fault_that_waits_behind_a_slow_heal() throws InterruptedException {
+        plan(kill("n1"), isolate("n2"));
+        perform(1, 2);
         try (FaultThread thread = new FaultThread(faults)) {
             CompletableFuture<Void> slowStep =
                     new CompletableFuture<Void>().completeOnTimeout(null, 11, TimeUnit.SECONDS);
-            thread.invoke(new Invocation(0, Context.FAULTS, 0, "heal", 3), done -> slowStep.join());
+            CompletableFuture<Void> begun = new CompletableFuture<>();
+            thread.invoke(new Invocation(0, Context.FAULTS, 0, "heal", 2), done -> {
+                begun.complete(null);
+                slowStep.join();
+            });
+            begun.join();
             thread.healAndFinish();
-            assertThat(stored().faults()).hasSize(3).allMatch(window -> window.healEnd() != null);
+            assertThat(stored().faults()).hasSize(2).allMatch(window -> window.healEnd() != null);
         }
     }
 

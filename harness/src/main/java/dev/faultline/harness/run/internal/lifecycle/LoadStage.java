@@ -35,6 +35,7 @@ import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.time.Scheduler;
+import dev.faultline.harness.time.Shutdown;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class LoadStage {
     private static final Duration TICK = Duration.ofMillis(100);
     private static final Duration GRACE = Duration.ofMillis(500);
+
+    /** After a signal, open operations get at most this long, so that time remains to heal the faults. */
+    private static final Duration LAST_RESPONSES = Duration.ofSeconds(10);
 
     private final RunContext run;
     private final Test test;
@@ -208,7 +212,8 @@ public final class LoadStage {
         boolean stop = run.isStopped();
         if (stop && !stopping) {
             faults.hurry();
-            interpreter.stop(test.opTimeout().plus(GRACE));
+            boolean tooLong = Shutdown.hasBegun() && test.opTimeout().compareTo(LAST_RESPONSES) > 0;
+            interpreter.stop((tooLong ? LAST_RESPONSES : test.opTimeout()).plus(GRACE));
         }
         scheduler.at(
                 scheduler.nanos() + TICK.toNanos(), () -> tick(scheduler, interpreter, recorder, faults, end, stop));
