@@ -98,6 +98,13 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
     }
 
     @Test
+    void errors_that_only_the_end_proves_too_frequent_are_not_blamed_on_the_faults() throws Exception {
+        VerdictRecord verdict = run(FLAKY, healedAt(6), 1);
+        assertCause(verdict, "outage-after-faults");
+        assertThat(verdict.sentence()).startsWith("write failed too often even without faults");
+    }
+
+    @Test
     void one_dead_connection_in_twelve_is_unknown_after_a_flawless_steady_state() throws Exception {
         Writes leaky = new Writes(0, 0, write -> !after(1, write) || (after(4, write) && isOneIn(12, write)));
         assertCause(run(leaky, test -> kills(test).rate(200), 1), "outage-after-faults");

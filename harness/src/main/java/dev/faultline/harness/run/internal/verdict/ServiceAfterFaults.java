@@ -87,7 +87,9 @@ final class ServiceAfterFaults {
         List<String> outages = kinds.stream()
                 .filter(kind -> kind.state() == State.NOT_SERVED)
                 .filter(kind -> !wasNeverBetter(run, kind))
-                .map(kind -> sentence(kind, (run.hasOldRules() ? HALF : where(kind)) + within, run.faults()))
+                .map(kind -> !run.hasOldRules() && failedAsOftenBefore(kind)
+                        ? failedThroughout(kind)
+                        : sentence(kind, (run.hasOldRules() ? HALF : where(kind)) + within, run.faults()))
                 .toList();
         return !outages.isEmpty()
                 ? outages
@@ -124,6 +126,27 @@ final class ServiceAfterFaults {
         return kind.lately().shareAtMost() >= kind.before().shareAtLeast()
                 && run.load().unhealthy().stream()
                         .anyMatch(unhealthy -> unhealthy.kind().equals(kind.name()));
+    }
+
+    /** A warm-up may have too few requests to prove that too many fail, so that only the end of the run proves it. */
+    private static boolean failedAsOftenBefore(Kind kind) {
+        return kind.nodes().isEmpty()
+                && Math.min(kind.before().failed(), kind.lately().failed()) >= FAILURES_MIN
+                && kind.lately().served() > 0
+                && kind.lately().share() >= kind.before().shareAtLeast();
+    }
+
+    private static String failedThroughout(Kind kind) {
+        return String.format(
+                Locale.ROOT,
+                "%s failed too often even without faults (see --max-errors): %,d of %,d requests ended in errors at"
+                        + " the start of the run, and %,d of %,d at its end; the last error was: %s",
+                kind.name(),
+                kind.before().failed(),
+                kind.before().sent(),
+                kind.lately().failed(),
+                kind.lately().sent(),
+                kind.lastError());
     }
 
     private static String where(Kind kind) {
