@@ -15,6 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TableIT {
     /** In the order of their exit codes. */
     private static final List<String> VERDICTS = List.of("valid", "invalid", "unknown");
+
+    private static final ReadWriteLock MACHINE = new ReentrantReadWriteLock(true);
 
     @TempDir
     Path results;
@@ -93,8 +98,25 @@ class TableIT {
         }
     }
 
+    /** Beside another cluster on two cores, too many of Cassandra's lightweight transactions time out for a steady state. */
+    private static boolean mustRunAlone(Row row) {
+        return row.system().equals("cassandra")
+                && row.values("--workload").contains("register")
+                && !row.values("--option").contains("cas=no");
+    }
+
+    private static Harness run(Row row, Path results) throws Exception {
+        Lock lock = mustRunAlone(row) ? MACHINE.writeLock() : MACHINE.readLock();
+        lock.lockInterruptibly();
+        try {
+            return Harness.ofRow(results, row);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private static void check(Row row, Path results) throws Exception {
-        Harness run = Harness.ofRow(results, row);
+        Harness run = run(row, results);
 
         assertThat(run.exitCode()).isEqualTo(VERDICTS.indexOf(run.verdict().verdict()));
         VerdictRecord verdict = run.verdict();
