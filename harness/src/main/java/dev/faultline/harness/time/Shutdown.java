@@ -11,8 +11,8 @@ import java.util.function.Consumer;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class Shutdown {
-    /** How long a signal waits for the work to end. */
-    public static final long SECONDS_TO_STOP = Timeouts.seconds(60).toSeconds();
+    /** How long a signal waits for the work to end, before {@code FAULTLINE_TIMEOUT_FACTOR} is applied. */
+    public static final long SECONDS_TO_STOP = 60;
 
     private static final Thread NO_HOOK = new Thread(() -> {}, "no hook");
 
@@ -47,7 +47,7 @@ public final class Shutdown {
 
     private static boolean await(CountDownLatch over) {
         try {
-            return over.await(SECONDS_TO_STOP, TimeUnit.SECONDS);
+            return over.await(Timeouts.seconds(SECONDS_TO_STOP).toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

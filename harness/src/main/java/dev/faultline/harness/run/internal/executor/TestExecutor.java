@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Aftermath;
@@ -174,7 +175,8 @@ public final class TestExecutor {
         };
         Consumer<Boolean> afterWait = finished -> {
             if (!finished) {
-                console.line("  stopping   not finished after " + Shutdown.SECONDS_TO_STOP
+                console.line("  stopping   not finished after "
+                        + Timeouts.seconds(Shutdown.SECONDS_TO_STOP).toSeconds()
                         + " s; the next run cleans up the leftovers");
             }
             beforeExit.run();
