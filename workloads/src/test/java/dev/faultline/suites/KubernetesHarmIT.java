@@ -112,6 +112,10 @@ class KubernetesHarmIT {
         Harness run = attach(etcd.tester(directory), 600, """
             {"atMillis": 1000, "holdMillis": 500000, "kind": "partition", "shape": "one", "targets": ["n1"], "sides": [["n1"], ["n2", "n3"]]},
             {"atMillis": 2000, "holdMillis": 500000, "kind": "pause", "targets": ["n2"]}""");
+        // On a busy machine, the pods can fail their readiness probes before any fault is in place.
+        await().atMost(PATIENCE)
+                .pollInterval(PACE)
+                .untilAsserted(() -> assertThat(run.output()).contains("partition etcd-0 |", "pause etcd-1"));
         awaitReadiness(PATIENCE, "false false false");
 
         if (!harnessSurvives) {
@@ -121,10 +125,11 @@ class KubernetesHarmIT {
         killTools("etcd-1", "faultline-process-1");
 
         // While the harness lives, the other pods still drop the packets of the first.
-        awaitReadiness(GUARANTEE, harnessSurvives ? "false true true" : "true true true");
-        await().atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(etcd.kubectl("logs etcd-0 -c faultline-network-0-undo"))
-                        .contains("removed the firewall rules"));
+        String ready = harnessSurvives ? "false true true" : "true true true";
+        await().atMost(GUARANTEE).pollInterval(PACE).untilAsserted(() -> {
+            assertThat(etcd.ofPods("status.containerStatuses[0].ready")).isEqualTo(ready);
+            assertThat(etcd.kubectl("logs etcd-0 -c faultline-network-0-undo")).contains("removed the firewall rules");
+        });
         if (harnessSurvives) {
             run.signal("TERM");
             assertThat(run.exitCode()).as(run.output()).isEqualTo(2);
