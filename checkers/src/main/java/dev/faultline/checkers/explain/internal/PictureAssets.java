@@ -1,0 +1,68 @@
+package dev.faultline.checkers.explain.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The style sheets and scripts that a page with pictures embeds. */
+public final class PictureAssets {
+    private static final String DIRECTORY = "/dev/faultline/checkers/explain/";
+    private static final Pattern MODULE_SYNTAX = Pattern.compile("(?m)^(import [^;]*;\\R|export \\{};|export )");
+
+    private PictureAssets() {}
+
+    /** The colours, fonts and basic elements of all of Faultline's pages. */
+    public static String theme() {
+        return text(PictureAssets.class, DIRECTORY + "theme.css");
+    }
+
+    /** The rules for pictures and their steps. */
+    public static String style() {
+        return text(PictureAssets.class, DIRECTORY + "explanation.css");
+    }
+
+    /** The script that draws the pictures. */
+    public static String script() {
+        return bundle(PictureAssets.class, DIRECTORY + "explanation.js");
+    }
+
+    /**
+     * Joins ES modules into one script, because a page that is a single file cannot import. The modules then share one
+     * scope: their top-level names must differ, and an import cannot rename.
+     *
+     * @param files resources of the class, each after those that it needs while it loads
+     */
+    public static String bundle(Class<?> owner, String... files) {
+        return Stream.of(files)
+                .map(file -> MODULE_SYNTAX.matcher(text(owner, file)).replaceAll(""))
+                .collect(Collectors.joining("\n", "(() => {\n'use strict';\n", "})();\n"));
+    }
+
+    /** A content security policy that allows only this script, and no network requests. */
+    public static String policy(String script) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
+            return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
+                    + Base64.getEncoder().encodeToString(hash)
+                    + "'; img-src data:; base-uri 'none'; form-action 'none'";
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private static String text(Class<?> owner, String name) {
+        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
