@@ -9,6 +9,7 @@ import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.replay.ExplainedFailures;
 import dev.faultline.replay.internal.ShrunkTest;
@@ -91,6 +92,7 @@ public final class Shrink {
     /** Runs the candidate, and stores it with its report, replay file and trace. */
     public RunFolder keep(Candidate smallest, Path results, Asking asking) throws InterruptedException {
         RunFolder folder = RunFolder.create(results, test.name(), clock.wall());
+        ShrinkOrigin.write(run, folder);
         Path schedule = folder.asked();
         if (smallest.generated().isPresent()) {
             schedule = folder.path().resolve(ShrunkTest.SCHEDULE);

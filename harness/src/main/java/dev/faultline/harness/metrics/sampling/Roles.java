@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Roles {
     private final JsonLines out;
     private final Map<String, RoleChange> last = new HashMap<>();
+    private final Map<String, Long> lastPoll = new HashMap<>();
 
     public Roles(JsonLines out) {
         this.out = out;
@@ -66,11 +67,12 @@ public final class Roles {
 
     /** An unresponsive node has no term. A new term counts as a change only for a leader. */
     private void seen(long at, String node, String role, @Nullable Long term) {
+        Long previousPoll = lastPoll.put(node, at);
         RoleChange before = last.get(node);
         boolean leads = role.equals(RoleChange.LEADER);
         boolean same = before != null && before.role().equals(role) && (!leads || Objects.equals(before.term(), term));
         if (!same) {
-            RoleChange change = new RoleChange(at, node, role, term);
+            RoleChange change = new RoleChange(at, node, role, term, previousPoll);
             last.put(node, change);
             out.append(List.of(change));
         }

@@ -22,6 +22,7 @@ public final class NodeSamples {
     private final Map<String, List<RoleChange>> roles = new HashMap<>();
     private final Map<String, List<RequestCount>> requests = new HashMap<>();
     private final List<NodeEvent> kubernetesEvents = new ArrayList<>();
+    private final List<NodeEvent> roleEvents = new ArrayList<>();
     private final PrometheusData monitored = new PrometheusData();
     private final List<CheckRecord> checks = new ArrayList<>();
     private OwnLoadRecord ownLoad = OwnLoadRecord.NONE;
@@ -46,11 +47,19 @@ public final class NodeSamples {
         return monitored;
     }
 
-    /** Keeps only the events of Kubernetes. */
+    /** Keeps only the events of Kubernetes, and those that change a role. */
     void add(NodeEvent event) {
         if (event.kind().startsWith(NodeEvent.KUBERNETES)) {
             kubernetesEvents.add(event);
+        } else if (RoleSpan.roleAfter(event) != null) {
+            roleEvents.add(event);
         }
+    }
+
+    List<NodeEvent> roleEvents() {
+        return roleEvents.stream()
+                .sorted(Comparator.comparingLong(NodeEvent::time))
+                .toList();
     }
 
     public List<NodeEvent> kubernetesEvents() {

@@ -10,6 +10,7 @@ import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.internal.ShellWords;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.SecretOptions;
@@ -21,6 +22,7 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.replay.Histories;
@@ -200,6 +202,12 @@ final class ShrunkSchedule {
         }
         Left left = found.get();
         RunFolder kept = new RunFolder(Objects.requireNonNull(failing.get(left.faults())));
+        ShrinkOrigin.write(run, kept);
+        try {
+            Report.write(kept);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         kept.finished();
         smallestRun = kept;
         console.line("result: " + Remains.of(left.faults()));

@@ -1,0 +1,39 @@
+package dev.faultline.harness.store.internal;
+
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * {@code shrunk-from.json}: the run from which this one was shrunk, and its size.
+ *
+ * @param run its directory, relative to that of the shrunk run
+ */
+public record ShrinkOrigin(String run, int faults, long operations) {
+    public ShrinkOrigin {
+        Objects.requireNonNull(run, "run is missing");
+    }
+
+    public static Path file(RunFolder shrunk) {
+        return shrunk.path().resolve("shrunk-from.json");
+    }
+
+    public static void write(RunFolder original, RunFolder shrunk) {
+        int faults = Json.read(original.faults(), FaultsRecord.class).faults().size();
+        long operations = Json.read(original.verdict(), VerdictRecord.class).operations().values().stream()
+                .mapToLong(VerdictRecord.Counts::total)
+                .sum();
+        try {
+            Path relative =
+                    shrunk.path().toRealPath().relativize(original.path().toRealPath());
+            Json.write(file(shrunk), new ShrinkOrigin(relative.toString(), faults, operations));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
