@@ -59,6 +59,15 @@ final class Docker {
         return id(image).orElseThrow(() -> new ProvisioningException("the image " + image + " no longer exists"));
     }
 
+    /**
+     * The name and the layers of an image, which decide the tags of the images on top of it. Its ID would not do: that
+     * differs between Docker's two image stores, and in containerd's store after every cached build.
+     */
+    String nameAndLayers(String image) {
+        return image
+                + require("inspecting " + image, "docker", "image", "inspect", "--format", "{{.RootFS.Layers}}", image);
+    }
+
     /** Tags an image, and moves the tag if another image has it. */
     void name(String image, String name) {
         if (!id(name).equals(id(image))) {

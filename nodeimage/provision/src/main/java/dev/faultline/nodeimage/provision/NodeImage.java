@@ -65,7 +65,7 @@ final class NodeImage {
 
     /** Builds the image if necessary and returns its name, whose tag is a hash of its inputs. */
     String ensure(Steps steps, String base) {
-        String image = "faultline/node:" + CONTEXT.hash(docker.idOf(base));
+        String image = "faultline/node:" + CONTEXT.hash(docker.nameAndLayers(base));
         return steps.provide(
                 "node", () -> Optional.of(image).filter(name -> docker.id(name).isPresent()), work -> {
                     work.activity("building the node image");

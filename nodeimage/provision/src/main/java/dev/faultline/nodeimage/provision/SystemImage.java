@@ -63,7 +63,7 @@ final class SystemImage {
 
     /** @param arguments further arguments of {@code docker build}, which also change the name */
     String ensure(Steps steps, String system, String node, List<String> arguments) {
-        String image = nameOf(system, docker.idOf(node) + String.join(" ", arguments));
+        String image = nameOf(system, docker.nameAndLayers(node) + String.join(" ", arguments));
         return steps.provide(
                 "node-" + system,
                 () -> Optional.of(image).filter(name -> docker.id(name).isPresent()),
@@ -100,9 +100,9 @@ final class SystemImage {
                 .map(file -> context.text(file).strip());
     }
 
-    static String nameOf(String system, String nodeId) {
+    static String nameOf(String system, String base) {
         return "faultline/node-" + system.replace('@', '-') + ":"
-                + context(system).hash(nodeId);
+                + context(system).hash(base);
     }
 
     static void requireKnown(String system) {

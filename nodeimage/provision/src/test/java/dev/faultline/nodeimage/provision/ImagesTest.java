@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ImagesTest {
 
+    private static final String LAYERS = "[sha256:1 sha256:2]";
     private static final String PUBLIC_BASE = "debian:bookworm-slim";
     private static final String PUBLIC_TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 
@@ -46,6 +47,7 @@ class ImagesTest {
 
     private Result appears(String image) {
         machine.on("docker image inspect --format {{.Id}} " + image, says("sha256:" + image + "\n"));
+        machine.on("docker image inspect --format {{.RootFS.Layers}} " + image, says(LAYERS));
         return says("");
     }
 
@@ -56,7 +58,7 @@ class ImagesTest {
     }
 
     private static String nodeImage() {
-        return "faultline/node:" + NodeImage.CONTEXT.hash("sha256:" + BaseImage.ours());
+        return "faultline/node:" + NodeImage.CONTEXT.hash(BaseImage.ours() + LAYERS);
     }
 
     private Images provision() {
@@ -101,7 +103,7 @@ class ImagesTest {
         for (String image : List.of(PUBLIC_BASE, PUBLIC_TOXIPROXY)) {
             machine.on("docker pull " + image, () -> appears(image));
         }
-        String node = "faultline/node:" + NodeImage.CONTEXT.hash("sha256:" + PUBLIC_BASE);
+        String node = "faultline/node:" + NodeImage.CONTEXT.hash(PUBLIC_BASE + LAYERS);
         machine.on("docker build --tag faultline/node", () -> appears(node));
 
         Images images = provision();
@@ -118,7 +120,7 @@ class ImagesTest {
     void the_image_of_a_system_is_built_on_the_node_image_when_it_is_asked_for_and_only_then() {
         assertThat(provision().systems()).isEmpty();
         assertThat(machine.lines()).noneMatch(line -> line.contains("alpha"));
-        String alpha = SystemImage.nameOf("alpha", "sha256:" + nodeImage());
+        String alpha = SystemImage.nameOf("alpha", nodeImage() + LAYERS);
         machine.on("docker build --tag faultline/node-alpha", () -> appears(alpha));
         steps.clear();
 
@@ -143,7 +145,7 @@ class ImagesTest {
             meanwhile.add(CompletableFuture.supplyAsync(this::provision)
                     .orTimeout(30, TimeUnit.SECONDS)
                     .join());
-            return appears(SystemImage.nameOf("alpha", "sha256:" + nodeImage()));
+            return appears(SystemImage.nameOf("alpha", nodeImage() + LAYERS));
         });
 
         new Provisioner(machine, new CacheFolder(home)).provision(steps::add, List.of("alpha"));
@@ -154,8 +156,8 @@ class ImagesTest {
     @Test
     void an_image_on_top_of_another_systems_is_built_on_that() {
         provision();
-        String alpha = SystemImage.nameOf("alpha", "sha256:" + nodeImage());
-        String beta = SystemImage.nameOf("beta", "sha256:" + alpha);
+        String alpha = SystemImage.nameOf("alpha", nodeImage() + LAYERS);
+        String beta = SystemImage.nameOf("beta", alpha + LAYERS);
         machine.on("mvn", () -> new Result(0, "", ""));
         machine.on("docker build --tag " + alpha, () -> appears(alpha));
         machine.on("docker build --tag " + beta + " --build-arg BASE=" + alpha, () -> appears(beta));
