@@ -24,6 +24,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.internal.Participant;
@@ -241,6 +242,7 @@ class ArchitectureTest {
                 .check(others);
     }
 
+    /** It shares with objectives how a metric follows from those files, so that a name has one value. */
     @Test
     void theReportReadsStoredFilesOnly() {
         noClasses()
@@ -251,7 +253,9 @@ class ArchitectureTest {
                         .and(not(resideInAnyPackage(
                                 "dev.faultline.harness.report..",
                                 "dev.faultline.harness.store..",
-                                "dev.faultline.harness.internal.."))))
+                                "dev.faultline.harness.objective..",
+                                "dev.faultline.harness.internal..")))
+                        .and(not(type(Reply.class))))
                 .check(ALL);
     }
 

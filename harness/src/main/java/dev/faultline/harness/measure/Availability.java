@@ -17,7 +17,12 @@ final class Availability {
     private Availability() {}
 
     static AvailabilityFigures of(
-            CallTable calls, ClientTime time, Conditions conditions, ByTime<Window> faults, Set<Double> percentiles) {
+            CallTable calls,
+            ClientTime time,
+            Conditions conditions,
+            ByTime<Window> faults,
+            Set<Double> percentiles,
+            Set<String> answers) {
         Map<String, Latencies> parts = new TreeMap<>();
         Map<String, Waits> waits = new TreeMap<>();
         long pace = Waits.pace(calls, time);
@@ -55,6 +60,7 @@ final class Availability {
                 millis,
                 levels,
                 Outage.before(calls, firstFault),
-                summaries);
+                summaries,
+                answers.stream().sorted().toList());
     }
 }

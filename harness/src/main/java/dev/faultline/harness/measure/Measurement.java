@@ -121,7 +121,7 @@ public record Measurement(
                 List.of(),
                 List.of(),
                 null,
-                Availability.of(calls, time, conditions, inForce, percentiles),
+                Availability.of(calls, time, conditions, inForce, percentiles, answers),
                 new Goodput(history, calls, sent, conditions, sentTime.end())
                         .addTo(Delivery.of(sent, sentTime, conditions, Episode.of(faults.faults()), figures), faults),
                 List.copyOf(local));

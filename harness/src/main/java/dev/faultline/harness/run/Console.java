@@ -125,10 +125,11 @@ public final class Console implements Progress, ProviderSource.Steps {
                 : String.format(Locale.ROOT, "%.0f/%.0f s", standing.seconds(), standing.ofSeconds());
         String counts = String.format(
                 Locale.ROOT,
-                "%s · %,d ok, %,d failed, %,d unknown",
+                "%s · %,d ok, %s%,d refused, %,d unknown",
                 time,
                 standing.ok(),
-                standing.fail(),
+                standing.declined() == 0 ? "" : String.format(Locale.ROOT, "%,d declined, ", standing.declined()),
+                standing.fail() - standing.declined(),
                 standing.info());
         String fault = standing.fault().isEmpty() ? "" : " · " + standing.fault();
         move(standing.seconds() / standing.ofSeconds(), standing.seconds(), counts + fault);

@@ -3,13 +3,14 @@ package dev.faultline.harness.run;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.run.internal.monitoring.AlertLines;
 import dev.faultline.harness.run.judge.TerminalText;
-import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.FaultFigures;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
@@ -95,6 +96,7 @@ public final class Telling {
             MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
             load(console, metrics);
             failedRequests(console, metrics);
+            keyMetrics(console, KeyMetric.of(metrics, Json.read(folder.faults(), FaultsRecord.class), verdict));
             metrics.objectives().stream()
                     .map(MetricsRecord.Outcome::sentence)
                     .filter(sentence -> sentence.contains(Latency.FAILURES_LEFT_OUT))
@@ -117,16 +119,24 @@ public final class Telling {
         console.line("report: " + folder.report());
     }
 
+    private static void keyMetrics(Console console, List<KeyMetric> metrics) {
+        String measured = metrics.stream()
+                .filter(metric -> metric.state() != KeyMetric.State.MISSING)
+                .map(metric -> metric.name() + " " + metric.text())
+                .collect(Collectors.joining(", "));
+        if (!measured.isEmpty()) {
+            console.sentence("  metrics    " + measured);
+        }
+    }
+
     private static void load(Console console, MetricsRecord metrics) {
         RateFigures rate = metrics.rate();
-        AvailabilityFigures availability = metrics.availability();
-        if (rate == null || availability == null) {
+        if (rate == null) {
             return;
         }
-        String available = Figures.percent(availability.run());
         // The achieved rate is a result where the user chose an open loop or a changing rate.
         Console shown = rate.series() == null ? console.details() : console;
-        shown.sentence(("  load       " + Figures.rate(rate) + "; availability " + available).replace('\u00a0', ' '));
+        shown.sentence(("  load       " + Figures.rate(rate)).replace('\u00a0', ' '));
         rate.overloads().stream()
                 .filter(overload -> overload.outcome().equals(Overload.RECOVERED))
                 .forEach(overload -> console.sentence("  overload   " + overload.sentence()));

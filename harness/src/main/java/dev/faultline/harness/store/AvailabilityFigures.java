@@ -3,6 +3,7 @@ package dev.faultline.harness.store;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param levels the availability at each consistency level, where the clients of one run requested different ones
  * @param outageBeforeFaults the longest time in nanoseconds without an acknowledged mutation before the first fault, or in a run that had none
  * @param summaries the latencies for objectives such as {@code p95}, by the same parts; null where an older version wrote the file
+ * @param answers the workload's errors that count as answers, such as a mismatch of a compare-and-set; null before release 0.6
  */
 public record AvailabilityFigures(
         double slowAfterSeconds,
@@ -23,7 +25,8 @@ public record AvailabilityFigures(
         Map<String, Map<String, Double>> latencyMillis,
         Map<String, Uptime> levels,
         long outageBeforeFaults,
-        @Nullable Map<String, LatencySummary> summaries) {
+        @Nullable Map<String, LatencySummary> summaries,
+        @Nullable List<String> answers) {
     public AvailabilityFigures {
         requireNonNull(run, "run is missing");
         requireNonNull(latencyMillis, "latencyMillis is missing");
@@ -42,7 +45,19 @@ public record AvailabilityFigures(
             Map<String, Map<String, Double>> latencyMillis,
             Map<String, Uptime> levels,
             long outageBeforeFaults) {
-        this(slowAfterSeconds, run, latencyMillis, levels, outageBeforeFaults, null);
+        this(slowAfterSeconds, run, latencyMillis, levels, outageBeforeFaults, null, null);
+    }
+
+    /** @deprecated Use the canonical constructor, which also takes the answers. */
+    @Deprecated(since = "0.6")
+    public AvailabilityFigures(
+            double slowAfterSeconds,
+            Uptime run,
+            Map<String, Map<String, Double>> latencyMillis,
+            Map<String, Uptime> levels,
+            long outageBeforeFaults,
+            @Nullable Map<String, LatencySummary> summaries) {
+        this(slowAfterSeconds, run, latencyMillis, levels, outageBeforeFaults, summaries, null);
     }
 
     /**

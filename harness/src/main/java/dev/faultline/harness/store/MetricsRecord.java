@@ -3,6 +3,7 @@ package dev.faultline.harness.store;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -226,6 +227,11 @@ public record MetricsRecord(
     public static MetricsRecord none() {
         return new MetricsRecord(
                 Map.of(), Map.of(), new FaultFigures.Replies(0, 0, 0, 0), List.of(), null, List.of(), null);
+    }
+
+    /** The workload's errors that count as answers; null if the run did not store them. */
+    public @Nullable Set<String> answers() {
+        return availability == null || availability.answers() == null ? null : Set.copyOf(availability.answers());
     }
 
     /** The figures of a fault, or of the episode that it is part of, by its name; null when it was not measured. */

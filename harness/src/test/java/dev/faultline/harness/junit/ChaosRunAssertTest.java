@@ -222,7 +222,7 @@ class ChaosRunAssertTest {
                         List.of(),
                         List.of(),
                         null,
-                        new AvailabilityFigures(1, new Uptime(99, 100), Map.of(), Map.of(), 0, null),
+                        new AvailabilityFigures(1, new Uptime(99, 100), Map.of(), Map.of(), 0, null, null),
                         null,
                         List.of()));
         return run;

@@ -111,7 +111,13 @@ class ObjectiveTest {
                 List.of(),
                 null,
                 new AvailabilityFigures(
-                        1, new Uptime(2, 3), Map.of("all", Map.of("p50.0", 2.5, "p99.0", 3000.0)), Map.of(), 0, null),
+                        1,
+                        new Uptime(2, 3),
+                        Map.of("all", Map.of("p50.0", 2.5, "p99.0", 3000.0)),
+                        Map.of(),
+                        0,
+                        null,
+                        null),
                 null,
                 List.of());
     }

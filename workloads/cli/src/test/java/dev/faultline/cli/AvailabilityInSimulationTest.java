@@ -72,7 +72,8 @@ class AvailabilityInSimulationTest {
         assertThat(metrics().rate().requested()).isEqualTo(200);
         assertThat(metrics().rate().achieved()).isLessThan(80);
         assertThat(ended.out())
-                .anyMatch(line -> line.matches(" +load +200 op/s requested, \\d+ achieved; availability 100.00 %"))
+                .anyMatch(line -> line.matches(" +load +200 op/s requested, \\d+ achieved"))
+                .anyMatch(line -> line.startsWith("  metrics    availability 100.00 %"))
                 .anyMatch(
                         line -> line.contains("All clients were busy") && line.contains("raise --concurrency from 3"));
         assertThat(latest().report()).content().contains("All clients were busy", "op/s requested");

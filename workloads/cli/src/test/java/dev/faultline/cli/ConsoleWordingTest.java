@@ -42,7 +42,8 @@ class ConsoleWordingTest {
                     .content()
                     .as("the report, which has what the console leaves out")
                     .containsOnlyOnce("0 of 800 probe datagrams crossed")
-                    .containsOnlyOnce(">Latency of ")
+                    .containsOnlyOnce(">Latency of successful")
+                    .containsOnlyOnce(">Latency of all")
                     .doesNotContainPattern("\\bp\\d+ on n");
         }
     }

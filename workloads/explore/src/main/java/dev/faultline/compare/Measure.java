@@ -47,16 +47,15 @@ enum Measure {
             "The number of acknowledged writes that were lost, out of all writes for which the history"
                     + " shows whether they survived."),
     P99_ALL(
-            "p99 under faults, all operations",
+            "p99-all under faults",
             "The latency of all operations that overlapped a fault, in the worst run. Operations are weighted by"
                     + " time, as they are for availability. If an operation failed or timed out, its latency lasts"
                     + " until its client next got a response."),
     P99_INSIDE(
-            "p99 under faults, successes",
+            "p99-inside-faults",
             "The latency of successful operations that started while a fault was active, in the worst run."),
     P99_OUTSIDE(
-            "p99 without faults, successes",
-            "The latency of successful operations while no fault was active, in the worst run."),
+            "p99-outside-faults", "The latency of successful operations while no fault was active, in the worst run."),
     IN_DOUBT(
             "blocking (longest time in doubt)",
             "The longest time for which a participant had prepared a transaction without learning the decision, in"

@@ -1,15 +1,17 @@
 package dev.faultline.harness.measure.history;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies how an operation ended, as its client saw it. */
 public enum Reply {
     OK,
     /**
      * The node served the request and the result was negative, such as a failed compare-and-set or a transaction
-     * conflict.
+     * conflict. Users read it as "declined".
      */
     ANSWERED,
     REFUSED,
@@ -39,9 +41,13 @@ public enum Reply {
      * @param answers errors that are normal replies from a serving node
      */
     public static Reply to(Operation operation, Set<String> answers) {
-        return switch (operation.outcome()) {
+        return to(operation.outcome(), operation.error(), answers);
+    }
+
+    public static Reply to(Outcome outcome, @Nullable Object error, Set<String> answers) {
+        return switch (outcome) {
             case OK -> OK;
-            case FAIL -> isAnswer(String.valueOf(operation.error()), answers) ? ANSWERED : REFUSED;
+            case FAIL -> isAnswer(String.valueOf(error), answers) ? ANSWERED : REFUSED;
             case INFO -> UNKNOWN;
         };
     }

@@ -5,30 +5,22 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.MetricsRecord;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The latency of operations, split by reads and writes and by whether a fault was active. Old runs measured only the
- * successful ones.
+ * successful ones. A column has the name of a metric only if an objective on that metric gets the same value.
  */
 final class LatencyTable {
-    private static final Map<String, String> COLUMNS = columns();
+    private static final List<String> COLUMNS = List.of("p50.0", "p90.0", "p99.0", "max");
     private static final Map<String, String> ROWS = rows();
 
     private final MetricsRecord metrics;
 
     LatencyTable(MetricsRecord metrics) {
         this.metrics = metrics;
-    }
-
-    private static Map<String, String> columns() {
-        Map<String, String> columns = new LinkedHashMap<>();
-        columns.put("p50.0", "p50");
-        columns.put("p90.0", "p90");
-        columns.put("p99.0", "p99");
-        columns.put("max", "slowest");
-        return columns;
     }
 
     private static Map<String, String> rows() {
@@ -42,28 +34,35 @@ final class LatencyTable {
     }
 
     void draw(Html html) {
+        table(
+                html,
+                "Latency of successful operations",
+                List.of("p50", "p90-ok", "p99", "max-ok"),
+                metrics.latencyMillis());
         AvailabilityFigures availability = metrics.availability();
         if (availability != null && !availability.latencyMillis().isEmpty()) {
-            table(html, "Latency of all operations of the load", availability.latencyMillis());
+            table(
+                    html,
+                    "Latency of all operations of the load, weighted by time",
+                    List.of("p50-all", "90th percentile", "p99-all", "slowest"),
+                    availability.latencyMillis());
             html.leaf(
                     "p",
-                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer. metrics.json also has the latencies of successful operations alone.",
+                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer.",
                     "class",
                     "q small");
-        } else {
-            table(html, "Latency of successful operations", metrics.latencyMillis());
         }
     }
 
     /** Draws nothing where no operation was measured. */
-    private static void table(Html html, String title, Map<String, Map<String, Double>> parts) {
+    private static void table(Html html, String title, List<String> headings, Map<String, Map<String, Double>> parts) {
         if (parts.getOrDefault(MetricsRecord.ALL, Map.of()).isEmpty()) {
             return;
         }
         html.leaf("h3", title, "class", "gap-t");
         html.open("table", "class", "lt").open("thead").open("tr").leaf("th", "operations");
         html.leaf("th", "count", "class", "n");
-        COLUMNS.values().forEach(column -> html.leaf("th", column, "class", "n"));
+        headings.forEach(heading -> html.leaf("th", heading, "class", "n"));
         html.close().close().open("tbody");
         ROWS.forEach((part, name) -> row(html, name, parts.getOrDefault(part, Map.of())));
         html.close().close();
@@ -76,7 +75,7 @@ final class LatencyTable {
         }
         html.open("tr").open("td").leaf("b", name).close();
         html.leaf("td", Figures.count(count.longValue()), "class", "n");
-        COLUMNS.forEach((key, column) -> html.leaf("td", millis(row.get(key)), "class", "n"));
+        COLUMNS.forEach(key -> html.leaf("td", millis(row.get(key)), "class", "n"));
         html.close();
     }
 

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.VerdictSign;
@@ -116,7 +117,7 @@ final class Summary {
     }
 
     private String violation() {
-        if (KeyFigures.lostByChecker(run) > 0) {
+        if (KeyMetric.lostByChecker(run.verdict()) > 0) {
             return "the system lost writes that it had acknowledged";
         }
         return switch (decisive().map(Found::checker).orElse("")) {

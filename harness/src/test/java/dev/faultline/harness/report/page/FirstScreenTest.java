@@ -55,7 +55,7 @@ class FirstScreenTest {
     /** A valid run whose longest outage, of 3 s, came before its faults. */
     private static ParsedPage measured(FaultFigures... faults) throws Exception {
         AvailabilityFigures availability =
-                new AvailabilityFigures(1, new Uptime(9, 10), Map.of(), Map.of(), 3 * SECOND, null);
+                new AvailabilityFigures(1, new Uptime(9, 10), Map.of(), Map.of(), 3 * SECOND, null, null);
         return page(SyntheticRun.valid()
                 .with(new MetricsRecord(
                         Map.of(),
@@ -95,17 +95,17 @@ class FirstScreenTest {
         ParsedPage page = measured(fault("F1", IN_TWO_SECONDS, false, none), fault("F2", IN_TWO_SECONDS, false, none));
         assertThat(heading(page)).isEqualTo("The test of etcd passed: no check found a violation.");
         assertThat(page.text("verdict")).containsPattern("sent [0-9,]+ operations to 5 nodes .* injected 2 faults");
-        assertThat(page.text("availability")).startsWith("Availability90.00 % ");
-        assertThat(page.text("outage")).startsWith("Longest outage3.00 s ");
-        assertThat(page.text("rto")).startsWith("Recovery time (rto)2.00 s ");
-        assertThat(page.text("lost")).startsWith("Lost writes0 Out of 80 acknowledged writes");
+        assertThat(page.text("availability")).startsWith("availability90.00 % ");
+        assertThat(page.text("outage")).startsWith("outage3.00 s ");
+        assertThat(page.text("rto")).startsWith("rto2.00 s ");
+        assertThat(page.text("lost")).startsWith("lost-writes0 0 of 80 acknowledged writes");
     }
 
     @Test
     void a_figure_that_was_not_measured_shows_no_number() throws Exception {
         ParsedPage page = page(SyntheticRun.valid());
         for (String figure : List.of("availability", "outage", "rto", "lost")) {
-            assertThat(page.text(figure)).contains("Not measured").doesNotContainPattern("[0-9]");
+            assertThat(page.text(figure)).contains("not measured").doesNotContainPattern("[0-9]");
         }
     }
 
@@ -114,18 +114,18 @@ class FirstScreenTest {
         ParsedPage page = measured(
                 fault("F1", IN_TWO_SECONDS, false, new Loss(0, 40, true, 0)),
                 fault("F2", new Recovered(null, SECOND), true, null));
-        assertThat(page.text("outage")).startsWith("Longest outageAt least 3.00 s ");
-        assertThat(page.text("rto")).startsWith("Recovery time (rto)At least 2.00 s After 1 of 2 faults");
-        assertThat(page.text("lost")).startsWith("Lost writesPartly measured ");
+        assertThat(page.text("outage")).startsWith("outageat least 3.00 s ");
+        assertThat(page.text("rto")).startsWith("rtoat least 2.00 s ").contains("Recovery from F2");
+        assertThat(page.text("lost")).startsWith("lost-writesnot measured ");
         assertThat(measured(fault("F1", Recovered.NOT_SEEN, false, null)).text("rto"))
-                .startsWith("Recovery time (rto)Not measured ");
+                .startsWith("rtonot measured ");
     }
 
     @Test
     void losses_that_only_the_checker_counted_are_shown() throws Exception {
         ParsedPage page = found("set", "invalid", "7 were lost", Map.of("lost", 7));
         assertThat(heading(page)).endsWith("failed: the system lost writes that it had acknowledged.");
-        assertThat(page.text("lost")).startsWith("Lost writes7 ");
+        assertThat(page.text("lost")).startsWith("lost-writes7 ");
     }
 
     @Test

@@ -3,9 +3,11 @@ package dev.faultline.harness.run.internal.lifecycle;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.measure.history.Arrivals;
+import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Recorder;
@@ -17,6 +19,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,8 @@ public final class HistoryRecorder implements Recorder, AutoCloseable {
     private final boolean flushes;
     private final Levels levels;
     private final long[] counts = new long[Completion.Outcome.values().length];
+    private Set<String> answers = Set.of();
+    private long declined;
     private long index;
     private IntToLongFunction dueOfThread = thread -> -1;
 
@@ -81,6 +86,10 @@ public final class HistoryRecorder implements Recorder, AutoCloseable {
             append(invocation, EventType.INFO, nanos, completion.value(), completion.error());
         } else {
             counts[completion.outcome().ordinal()]++;
+            if (completion.outcome() == Completion.Outcome.FAIL
+                    && Reply.to(Outcome.FAIL, completion.error(), answers).serves()) {
+                declined++;
+            }
             EventType type = switch (completion.outcome()) {
                 case OK -> EventType.OK;
                 case FAIL -> EventType.FAIL;
@@ -93,6 +102,16 @@ public final class HistoryRecorder implements Recorder, AutoCloseable {
     /** The number of client operations that have had this outcome so far. */
     long count(Completion.Outcome outcome) {
         return counts[outcome.ordinal()];
+    }
+
+    /** Sets the workload's errors that are answers. */
+    void countAsDeclined(Set<String> errors) {
+        answers = errors;
+    }
+
+    /** How many of the failed operations were answers. */
+    long declined() {
+        return declined;
     }
 
     private void append(

@@ -128,6 +128,7 @@ public final class LoadStage {
             checks.start(execution, scheduler);
             participants.forEach(each -> each.loadStarted(field, scheduler.origin()));
             tick(scheduler, interpreter, recorder, faults, end, false);
+            recorder.countAsDeclined(test.workload().answers());
             recorder.recordDueTimes(load::takeDue);
             if (pace.sweeps()) {
                 sweep(interpreter, faults, pace);
@@ -222,7 +223,8 @@ public final class LoadStage {
                 recorder.count(Outcome.OK),
                 recorder.count(Outcome.FAIL),
                 recorder.count(Outcome.INFO),
-                names.in(faults.inForce())));
+                names.in(faults.inForce()),
+                recorder.declined()));
         end.announceLongWarmUp(scheduler.nanos());
         boolean stop = run.isStopped();
         if (stop && !stopping) {

@@ -1,8 +1,6 @@
 package dev.faultline.harness.run.internal.results;
 
-import dev.faultline.harness.objective.Figure;
-import dev.faultline.harness.objective.figure.RunFigures;
-import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.FaultsRecord;
@@ -10,6 +8,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.RunLabel;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.store.internal.TestHistory;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the results of one session to the {@link TestHistory}. A failure to do so is printed, and changes no verdict. */
 public final class ResultRecorder {
-    private static final List<Figure> METRICS = List.of(Figure.AVAILABILITY, Figure.RECOVERY, Figure.RTO, Figure.P99);
     private static final Pattern IMAGE_ID = Pattern.compile("sha256:([0-9a-f]{12})");
 
     private final Path results;
@@ -172,21 +170,19 @@ public final class ResultRecorder {
     }
 
     private static Map<String, Double> metrics(RunFolder run) {
-        if (!Files.exists(run.metrics()) || !Files.exists(run.faults())) {
+        if (!Files.exists(run.metrics()) || !Files.exists(run.faults()) || !Files.exists(run.verdict())) {
             return Map.of();
         }
-        RunFigures figures = new RunFigures(
-                Json.read(run.metrics(), MetricsRecord.class),
-                Json.read(run.faults(), FaultsRecord.class).faults());
         Map<String, Double> metrics = new TreeMap<>();
-        for (Figure figure : METRICS) {
-            boolean percent = figure.unit() == Unit.PERCENT;
-            figure.worst(figures)
-                    .filter(sample -> !sample.atLeast() && Double.isFinite(sample.value()))
-                    .ifPresent(sample -> metrics.put(
-                            figure.word() + (percent ? "Percent" : "Seconds"),
-                            Math.rint(sample.value() * (percent ? 1e6 : 1e-3)) / 1e6));
-        }
+        KeyMetric.fields(
+                        Json.read(run.metrics(), MetricsRecord.class),
+                        Json.read(run.faults(), FaultsRecord.class),
+                        Json.read(run.verdict(), VerdictRecord.class))
+                .forEach((field, value) -> {
+                    if (value != null) {
+                        metrics.put(field, Math.rint(value * 1e6) / 1e6);
+                    }
+                });
         return metrics;
     }
 

@@ -1,7 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.harness.cluster.Topology.Group;
-import dev.faultline.harness.measure.internal.Downtime.FaultOutage;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.figure.Unit;
@@ -55,10 +54,6 @@ final class CoverageGaps {
         if (percent != null && percent < 100) {
             phrase.append("; it was ").append(Unit.PERCENT.print(percent));
         }
-        Excuses.outages(run)
-                .mapToLong(FaultOutage::nanos)
-                .max()
-                .ifPresent(longest -> phrase.append("; the longest outage was ").append(Excuses.seconds(longest)));
         return gap(phrase + ")");
     }
 

@@ -176,8 +176,7 @@ class DisclosureTest {
         VerdictRecord verdict = judge(List.of("p99<1s"), kill(List.of("n3"), NOBODY));
         assertThat(verdict.verdict()).isEqualTo("valid");
         assertThat(verdict.sentence()).endsWith("; quorum allowed an outage of 3.0 s during F1 (kill n3)");
-        assertThat(verdict.notChecked())
-                .containsExactly("availability (no --objective for it; it was 69.72 %; the longest outage was 3.0 s)");
+        assertThat(verdict.notChecked()).containsExactly("availability (no --objective for it; it was 69.72 %)");
         assertThat(folder.report()).content().contains("quorum allowed an outage", "Not checked: ");
         assertThat(Json.read(folder.verdict(), VerdictRecord.class).notChecked())
                 .isEqualTo(verdict.notChecked());

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.harness.objective.Figure;
-import dev.faultline.harness.objective.figure.Unit;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
@@ -19,9 +19,6 @@ import java.util.Optional;
 
 /** The result of one run, as a test case and as a line of {@code run --json}. */
 public final class RunResult {
-    private static final List<Figure> SHOWN =
-            List.of(Figure.AVAILABILITY, Figure.OUTAGE, Figure.RECOVERY, Figure.RTO, Figure.P99);
-
     private final Outcome outcome;
     private final VerdictKind expected;
     private final String command;
@@ -47,7 +44,7 @@ public final class RunResult {
                 status,
                 TestCase.headline(outcome.verdict(), Secrets.mask(outcome.sentence())),
                 details,
-                stored.map(run -> SHOWN.stream().map(run::describe).toList()).orElse(List.of()),
+                stored.map(StoredRun::keyMetrics).orElse(List.of()),
                 report().orElse(""),
                 command,
                 outcome.seconds());
@@ -72,16 +69,10 @@ public final class RunResult {
             verdict.causes().stream().map(VerdictRecord.Reason::code).distinct().forEach(codes::add);
             verdict.notChecked().forEach(notChecked::add);
         });
-        for (Figure figure : SHOWN) {
-            Optional<Double> value = stored.flatMap(run -> run.exact(figure));
-            if (figure.unit() == Unit.PERCENT) {
-                json.put(figure.word() + "Percent", value.orElse(null));
-            } else {
-                json.put(
-                        figure.word() + "Seconds",
-                        value.map(nanos -> nanos / 1e9).orElse(null));
-            }
-        }
+        KeyMetric.FEATURED.forEach(figure -> json.putNull(KeyMetric.field(figure)));
+        json.putNull(KeyMetric.field(Figure.RECOVERY));
+        stored.ifPresent(run ->
+                KeyMetric.fields(run.metrics(), run.faults(), run.verdict()).forEach(json::put));
         return json.toString();
     }
 

@@ -5,6 +5,7 @@ import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
 import dev.faultline.harness.objective.internal.Dilution;
 import dev.faultline.harness.objective.internal.Metric;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
@@ -14,11 +15,12 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The verdict and the metrics of a finished run. */
-record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFigures figures) {
+record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, MetricsRecord metrics, FaultsRecord faults) {
 
     /** Empty if the directory holds no run that was checked and measured. */
     static Optional<StoredRun> read(RunFolder folder) {
@@ -30,9 +32,8 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFi
                 folder,
                 Json.read(folder.test(), TestRecord.class),
                 Json.read(folder.verdict(), VerdictRecord.class),
-                new RunFigures(
-                        Json.read(folder.metrics(), MetricsRecord.class),
-                        Json.read(folder.faults(), FaultsRecord.class).faults())));
+                Json.read(folder.metrics(), MetricsRecord.class),
+                Json.read(folder.faults(), FaultsRecord.class)));
     }
 
     /** The worse of the metric's values with and without the run's waits, since an objective must be met by both. */
@@ -41,9 +42,7 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFi
         if (!Dilution.affects(metric) || !Files.exists(file)) {
             return exact(metric);
         }
-        RunFigures without = new RunFigures(
-                Json.read(file, MetricsRecord.class),
-                Json.read(folder.faults(), FaultsRecord.class).faults());
+        RunFigures without = new RunFigures(Json.read(file, MetricsRecord.class), faults.faults());
         return exact(metric).map(value -> {
             double other = metric.worst(without)
                     .map(Sample::value)
@@ -55,15 +54,22 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, RunFi
 
     /** The metric's worst value; empty unless the run measured the metric completely. */
     Optional<Double> exact(Metric metric) {
-        return metric.worst(figures)
+        return metric.worst(new RunFigures(metrics, faults.faults()))
                 .filter(sample -> !sample.atLeast() && Double.isFinite(sample.value()))
                 .map(Sample::value);
     }
 
-    /** The metric for people, such as {@code outage: at least 3.20 s}. */
+    /** The key metrics for people, such as {@code outage: at least 3.20 s}. */
+    List<String> keyMetrics() {
+        return KeyMetric.of(metrics, faults, verdict).stream()
+                .map(metric -> metric.name() + ": " + metric.text())
+                .toList();
+    }
+
+    /** Any metric, in the same form. */
     String describe(Metric metric) {
         return metric.word() + ": "
-                + metric.worst(figures)
+                + metric.worst(new RunFigures(metrics, faults.faults()))
                         .map(sample -> (sample.atLeast() ? "at least " : "")
                                 + metric.unit().print(sample.value()))
                         .orElse("not measured");
