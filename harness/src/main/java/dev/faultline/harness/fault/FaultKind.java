@@ -62,9 +62,19 @@ public interface FaultKind {
         return List.of();
     }
 
-    /** A copy of this kind whose random faults have its {@link #clientShapes}, beginning with the first. */
+    /**
+     * A copy of this kind whose random faults have its {@link #clientShapes}, beginning with the first. It has those
+     * among the {@link #shapesOnRequest} only if there are no others.
+     */
     default FaultKind onClients() {
-        return new Adjusted(this, clientShapes().stream().map(List::of).toList(), hold());
+        List<String> named = shapesOnRequest().containsAll(clientShapes()) ? List.of() : shapesOnRequest();
+        return new Adjusted(
+                this,
+                clientShapes().stream()
+                        .filter(shape -> !named.contains(shape))
+                        .map(List::of)
+                        .toList(),
+                hold());
     }
 
     /** The target of all its random faults, such as the leader; empty if the test chooses the targets. */

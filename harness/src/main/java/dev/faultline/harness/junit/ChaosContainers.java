@@ -36,10 +36,11 @@ import org.testcontainers.containers.GenericContainer;
  *
  * <p>The test still starts and stops its containers. They keep their ports and data during a run, and are healed after
  * it. No other test may use them meanwhile. {@link Chaos#run()} fails the test unless the verdict is VALID, or the one
- * given to {@link Chaos#expect}. The default faults are kill, pause, partition, slow and connection.
+ * given to {@link Chaos#expect}. The default faults are kill, pause, partition, slow, connection and lost replies.
  */
 public final class ChaosContainers {
-    private static final List<String> FAULTS = List.of("kill", "pause", "partition", "slow", "connection");
+    private static final List<String> FAULTS =
+            List.of("kill", "pause", "partition", "slow", "connection", "connection:lost-reply-client");
     private static final Duration TO_READ = Duration.ofSeconds(60);
     private static final String UNCOMMITTED =
             "; if the test has an open transaction, as with @Transactional, commit it";

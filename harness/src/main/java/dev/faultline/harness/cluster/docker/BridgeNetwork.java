@@ -34,6 +34,7 @@ record BridgeNetwork(String id, Addresses addresses) {
                 String id = client.createNetworkCmd()
                         .withName(name)
                         .withDriver("bridge")
+                        .withEnableIpv6(false) // Since Docker 27, an engine can turn it on by default.
                         .withIpam(new Network.Ipam().withConfig(config))
                         .withLabels(labels)
                         .exec()

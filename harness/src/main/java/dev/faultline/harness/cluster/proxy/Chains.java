@@ -18,10 +18,10 @@ record Chains(Map<Rules.Drop, Long> drops, List<Rules.Loss> losses, List<String>
     private static final Pattern RULE =
             Pattern.compile("\\[(\\d+):\\d+] -A (" + Rules.OUT + "|" + Rules.IN + "|" + Rules.LOSS + ") (.*)");
     private static final Pattern DROP =
-            Pattern.compile("-([ds]) (\\S+?)(?:/32)? ((?:-p tcp -m tcp --[ds]port \\d+ )?)-j DROP");
+            Pattern.compile("-([ds]) (\\S+?)(?:/32|/128)? ((?:-p tcp -m tcp --[ds]port \\d+ )?)-j DROP");
 
     private static final Pattern LOSS =
-            Pattern.compile("-s (\\S+?)(?:/32)? -m statistic --mode random --probability ([0-9.]+) -j DROP");
+            Pattern.compile("-s (\\S+?)(?:/32|/128)? -m statistic --mode random --probability ([0-9.]+) -j DROP");
 
     static Chains parse(String saved) {
         Map<Rules.Drop, Long> drops = new LinkedHashMap<>();

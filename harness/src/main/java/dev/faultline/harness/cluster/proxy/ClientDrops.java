@@ -33,8 +33,9 @@ record ClientDrops(ProxiedNode node) implements ClientFirewall {
 
     @Override
     public void unblock() {
-        node.restore(Rules.mangle(
-                active().map(line -> line.replaceFirst(".*] -A", "-D")).toList()));
+        node.restore(Rules.mangle(active().map(line -> line.replaceFirst(".*] -A", "-D"))
+                .distinct()
+                .toList()));
     }
 
     @Override

@@ -152,7 +152,7 @@ abstract class ProbedNetwork implements Network {
 
     String nameOf(String address) {
         return nodes.stream()
-                .filter(node -> node.address().equals(address))
+                .filter(node -> node.addresses().contains(address))
                 .map(ProxiedNode::name)
                 .findFirst()
                 .orElse(address);

@@ -14,6 +14,7 @@ import dev.faultline.harness.net.internal.ConnectionResets;
 import dev.faultline.harness.net.internal.Detours;
 import dev.faultline.harness.net.internal.PortFirewall;
 import dev.faultline.harness.net.internal.ProxyRoutes;
+import dev.faultline.harness.net.internal.SystemTraffic;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.time.Clock;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
@@ -48,7 +49,7 @@ import java.util.stream.Stream;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class ProxiedNetwork extends ProbedNetwork
-        implements ConnectionResets, PortFirewall, ProxyRoutes, Detours.Source {
+        implements ConnectionResets, PortFirewall, ProxyRoutes, Detours.Source, SystemTraffic.Source {
     /**
      * Toxiproxy's user ID, whose traffic is exempt from redirection. Distributions and images do not assign this ID.
      */
@@ -196,6 +197,19 @@ public final class ProxiedNetwork extends ProbedNetwork
         nodes.stream().filter(node -> !node.name().equals(peer.name())).forEach(node -> node.addPorts(peer, ports));
     }
 
+    /**
+     * Makes faults cover all these addresses, which are given for each running node and replace its earlier ones. No
+     * connection from one of them counts as a client's.
+     */
+    public synchronized void cover(Map<String, List<String>> addresses) {
+        AllAtOnce.each(named(addresses.keySet()), node -> node.cover(addresses));
+    }
+
+    @Override
+    public SystemTraffic systemTraffic() {
+        return new MeteredTraffic(this);
+    }
+
     /** Resets the connections between nodes that are older than the proxies, so that the system opens them again. */
     public void resetBypasses() {
         AllAtOnce.each(nodes, ProxiedNode::resetBypasses);
@@ -214,7 +228,7 @@ public final class ProxiedNetwork extends ProbedNetwork
     @Override
     public List<Route> routes(String node) {
         return node(node).specs().stream()
-                .filter(spec -> spec.port() != ProxyPlan.PROBE_PORT)
+                .filter(spec -> !spec.forProbe())
                 .map(spec -> new Route(spec.peer(), spec.listen(), spec.address(), spec.port()))
                 .toList();
     }
@@ -275,7 +289,7 @@ public final class ProxiedNetwork extends ProbedNetwork
         Map<String, Set<String>> senders = new HashMap<>();
         for (Link link : links) {
             senders.computeIfAbsent(link.to(), name -> new TreeSet<>())
-                    .add(node(link.from()).address());
+                    .addAll(node(link.from()).addresses());
         }
         AllAtOnce.each(named(senders.keySet()), node -> action.accept(node, senders.get(node.name())));
     }
@@ -290,11 +304,11 @@ public final class ProxiedNetwork extends ProbedNetwork
     private Map<String, Set<Rules.Drop>> drops(Set<Link> links, List<String> matches) {
         Map<String, Set<Rules.Drop>> byNode = new HashMap<>();
         for (Link link : links) {
+            Set<Rules.Drop> atSender = byNode.computeIfAbsent(link.from(), name -> new LinkedHashSet<>());
+            Set<Rules.Drop> atReceiver = byNode.computeIfAbsent(link.to(), name -> new LinkedHashSet<>());
             for (String match : matches) {
-                byNode.computeIfAbsent(link.from(), name -> new LinkedHashSet<>())
-                        .add(new Rules.Drop(true, node(link.to()).address(), match));
-                byNode.computeIfAbsent(link.to(), name -> new LinkedHashSet<>())
-                        .add(new Rules.Drop(false, node(link.from()).address(), match));
+                node(link.to()).addresses().forEach(to -> atSender.add(new Rules.Drop(true, to, match)));
+                node(link.from()).addresses().forEach(from -> atReceiver.add(new Rules.Drop(false, from, match)));
             }
         }
         return byNode;
@@ -302,18 +316,18 @@ public final class ProxiedNetwork extends ProbedNetwork
 
     @Override
     public void slow(Set<Link> links, Duration latency, Duration jitter) {
-        ProxyChange change = (node, peer, direction) -> node.slowTowards(peer, direction, latency, jitter);
+        ProxyChange change = (proxies, specs, direction) -> proxies.slow(specs, direction, latency, jitter);
         onLinks.apply("slow", links, some -> onProxiesOfBothEnds(some, change));
     }
 
     @Override
     public void unslow(Set<Link> links) {
         onLinks.forget("slow", links);
-        onProxiesOfBothEnds(links, ProxiedNode::unslowTowards);
+        onProxiesOfBothEnds(links, Proxies::unslow);
     }
 
     private interface ProxyChange {
-        void apply(ProxiedNode node, String peer, ToxicDirection direction);
+        void apply(Proxies proxies, List<ProxyPlan.Spec> specs, ToxicDirection direction);
     }
 
     private void onProxiesOfBothEnds(Set<Link> links, ProxyChange change) {
@@ -321,8 +335,8 @@ public final class ProxiedNetwork extends ProbedNetwork
         for (Link link : links) {
             ProxiedNode sender = node(link.from());
             ProxiedNode receiver = node(link.to());
-            changes.add(() -> change.apply(sender, link.to(), UPSTREAM));
-            changes.add(() -> change.apply(receiver, link.from(), DOWNSTREAM));
+            changes.add(() -> change.apply(sender.proxies(), sender.plan().toPeer(link.to()), UPSTREAM));
+            changes.add(() -> change.apply(receiver.proxies(), receiver.plan().toPeer(link.from()), DOWNSTREAM));
         }
         AllAtOnce.each(changes, Runnable::run);
     }
@@ -332,19 +346,20 @@ public final class ProxiedNetwork extends ProbedNetwork
         onClients.apply(
                 "slow",
                 names,
-                some -> onProxiesOfClients(some, (node, direction) -> node.slowClients(direction, latency, jitter)));
+                some -> onProxiesOfClients(
+                        some, (proxies, specs, direction) -> proxies.slow(specs, direction, latency, jitter)));
     }
 
     @Override
     public void unslowClients(Set<String> names) {
         onClients.forget("slow", names);
-        onProxiesOfClients(names, ProxiedNode::unslowClients);
+        onProxiesOfClients(names, Proxies::unslow);
     }
 
-    private void onProxiesOfClients(Set<String> names, BiConsumer<ProxiedNode, ToxicDirection> change) {
+    private void onProxiesOfClients(Set<String> names, ProxyChange change) {
         AllAtOnce.each(named(names), node -> {
-            change.accept(node, UPSTREAM);
-            change.accept(node, DOWNSTREAM);
+            change.apply(node.proxies(), node.plan().forClients(), UPSTREAM);
+            change.apply(node.proxies(), node.plan().forClients(), DOWNSTREAM);
         });
     }
 
@@ -353,31 +368,31 @@ public final class ProxiedNetwork extends ProbedNetwork
         if (how instanceof Impairment.Reset) {
             AllAtOnce.each(endsOf(links), node -> node.resetTowards(peersOf(node, links)));
         }
-        ProxyChange change = (node, peer, direction) -> node.impairTowards(peer, direction, how);
+        ProxyChange change = (proxies, specs, direction) -> proxies.impair(specs, direction, how);
         onLinks.apply("impair", links, some -> onProxiesOfBothEnds(some, change));
     }
 
     @Override
     public void unimpair(Set<Link> links) {
         onLinks.forget("impair", links);
-        onProxiesOfBothEnds(links, ProxiedNode::unimpairTowards);
+        onProxiesOfBothEnds(links, Proxies::unimpair);
     }
 
     @Override
     public void impairClients(Set<String> names, Impairment how) {
         if (how instanceof Impairment.Reset) {
-            AllAtOnce.each(named(names), ProxiedNode::resetClients);
+            AllAtOnce.each(named(names), node -> node.reset(node.plan().forClients()));
         }
         onClients.apply(
                 "impair",
                 names,
-                some -> onProxiesOfClients(some, (node, direction) -> node.impairClients(direction, how)));
+                some -> onProxiesOfClients(some, (proxies, specs, direction) -> proxies.impair(specs, direction, how)));
     }
 
     @Override
     public void unimpairClients(Set<String> names) {
         onClients.forget("impair", names);
-        onProxiesOfClients(names, ProxiedNode::unimpairClients);
+        onProxiesOfClients(names, Proxies::unimpair);
     }
 
     @Override

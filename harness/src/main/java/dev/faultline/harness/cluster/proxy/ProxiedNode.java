@@ -6,10 +6,8 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.internal.Digests;
-import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.ConnectionResets;
-import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class ProxiedNode {
     /**
      * Prints the network namespace, the inode of Toxiproxy's API socket, which changes if Toxiproxy restarts, and
-     * Faultline's rules except those that drop packets.
+     * Faultline's rules except those that drop or count packets.
      */
     private static final String IDENTITY = """
             readlink /proc/self/ns/net
             ss -tlnHe 'sport = :%d' 2>/dev/null | grep -o 'ino:[0-9]*'
-            { iptables-save -t nat; iptables-save -t mangle; } | grep -e '-A .*FAULTLINE_' | grep -v -e '-j DROP'
-            """.formatted(ProxyPlan.API_PORT);
+            { iptables-save -t nat; iptables-save -t mangle; } | grep -e '-A .*FAULTLINE_' | grep -v -e '-j DROP' -e %s
+            """.formatted(ProxyPlan.API_PORT, PacketMeter.CHAINS);
 
     private final Node node;
     private final String gateway;
@@ -44,6 +42,9 @@ final class ProxiedNode {
     private final ProxyPlan plan;
     private final Proxies proxies;
     private final Probe probe;
+    private final Firewall firewall = new Firewall(this);
+    private final PacketMeter meter = new PacketMeter(firewall);
+    private volatile List<String> addresses;
 
     /**
      * @param shared the settings of a shared host; null for a dedicated node
@@ -56,6 +57,7 @@ final class ProxiedNode {
         this.plan = new ProxyPlan(node.address(), node.portsOr(ports));
         this.proxies = new Proxies(node.name(), node.fromHere(ProxyPlan.API_PORT));
         this.probe = new Probe(node.shell());
+        this.addresses = List.of(node.address());
     }
 
     Node node() {
@@ -68,6 +70,49 @@ final class ProxiedNode {
 
     String address() {
         return node.address();
+    }
+
+    /** The addresses that faults cover. */
+    List<String> addresses() {
+        return addresses;
+    }
+
+    /** The addresses that the kernel has now. Most hosts without IPv6 have a link-local address, which is left out. */
+    List<String> currentAddresses() {
+        List<String> all = output("ip", "ip -o address")
+                .lines()
+                .filter(line -> !line.contains(" scope host"))
+                .map(line -> line.split("[\\s/]+", -1)[3])
+                .toList();
+        boolean ipv6 = !isShared() && all.stream().anyMatch(each -> each.contains(":") && !each.startsWith("fe80:"));
+        return all.stream()
+                .filter(each -> ipv6 || IpFamily.of(each) == IpFamily.V4)
+                .toList();
+    }
+
+    String gateway() {
+        return gateway;
+    }
+
+    boolean isShared() {
+        return shared != null;
+    }
+
+    /** The match for the system's UDP packets. */
+    String datagrams() {
+        return "-p udp " + (isShared() ? SharedHost.onPorts(ports) : "! --dport " + SharedHost.DATAGRAMS);
+    }
+
+    Firewall firewall() {
+        return firewall;
+    }
+
+    PacketMeter meter() {
+        return meter;
+    }
+
+    ProxyPlan plan() {
+        return plan;
     }
 
     List<ProxyPlan.Spec> specs() {
@@ -92,14 +137,16 @@ final class ProxiedNode {
 
     /** Adds the rules of {@link Rules#refusals}, and returns false if the kernel lacks a module for them. */
     boolean prepareRefusals() {
-        return tryRestore(Rules.refusals()).ok();
+        return firewall.tryRestore(IpFamily.V4, Rules.refusals()).ok();
     }
 
     /** Refuses connections to the closed ports of these prepared peers, unless the kernel cannot copy packets. */
     void refuseFor(List<ProxiedNode> peers) {
-        tryRestore(Rules.copies(peers.stream()
-                .flatMap(peer -> plan.toPeer(peer.name()).stream())
-                .toList()));
+        firewall.tryRestore(
+                IpFamily.V4,
+                Rules.copies(peers.stream()
+                        .flatMap(peer -> plan.toPeer(peer.name()).stream())
+                        .toList()));
     }
 
     void bypassProxiesToPeers() {
@@ -137,6 +184,19 @@ final class ProxiedNode {
         }
     }
 
+    /** Makes the rules and the proxies cover these addresses, which are given by node. */
+    synchronized void cover(Map<String, List<String>> byNode) {
+        addresses = byNode.getOrDefault(name(), addresses);
+        if (addresses.stream().anyMatch(each -> IpFamily.of(each) == IpFamily.V6)) {
+            firewall.coverIpv6();
+        }
+        proxies.create(plan.cover(byNode));
+        restore(Rules.onlyRedirects(
+                plan.specs(),
+                gateway,
+                byNode.values().stream().flatMap(List::stream).toList()));
+    }
+
     /** Points the proxies, the probe and the active faults at the new addresses of some peers, which are given by peer. */
     synchronized void movePeers(Map<String, String> addresses) {
         Map<String, String> byOldAddress = new HashMap<>();
@@ -157,7 +217,7 @@ final class ProxiedNode {
                 .map(loss -> new Rules.Loss(moved.apply(loss.peer()), loss.probability()))
                 .toList()));
         whileUnreachable(byOldAddress.keySet(), () -> addresses.forEach(this::follow));
-        restore(Rules.onlyRedirects(plan.specs(), gateway));
+        restore(Rules.onlyRedirects(plan.specs(), gateway, List.of()));
     }
 
     private void follow(String peer, String address) {
@@ -173,17 +233,18 @@ final class ProxiedNode {
     private void whileUnreachable(Collection<String> addresses, Runnable action) {
         String each = "for address in " + String.join(" ", addresses) + "; do %s || exit; done";
         // The number marks the route as Faultline's, so that the node can remove it if the harness dies now.
-        run(each.replace("%s", "ip route replace unreachable $address proto 147"));
+        output("ip route", each.replace("%s", "ip route replace unreachable $address proto 147"));
         try {
-            run(each.replace("%s", "ss -K -tnH state syn-sent dst $address"));
+            output("ip route", each.replace("%s", "ss -K -tnH state syn-sent dst $address"));
             action.run();
         } finally {
-            run(each.replace("%s", "ip route del unreachable $address"));
+            output("ip route", each.replace("%s", "ip route del unreachable $address"));
         }
     }
 
-    private void run(String script) {
-        orThrow("ip route", onNode(() -> node.shell().script("ending connection attempts", script)));
+    /** Runs a script, and returns what it printed. An error names the program. */
+    String output(String program, String script) {
+        return orThrow(program, onNode(() -> node.shell().script(program, script)));
     }
 
     /** Resets the connections to peers that pass no proxy. */
@@ -191,8 +252,8 @@ final class ProxiedNode {
         List<ProxyPlan.Spec> toPeers =
                 plan.specs().stream().filter(spec -> !spec.forClients()).toList();
         String filter = Sockets.bypasses(sockets(), toPeers).stream()
-                .map(socket -> "( sport = :%d and dst %s:%d )"
-                        .formatted(socket.localPort(), socket.remote(), socket.remotePort()))
+                .map(socket -> "( sport = :%d and dst %s )"
+                        .formatted(socket.localPort(), IpFamily.endpoint(socket.remote(), socket.remotePort())))
                 .collect(Collectors.joining(" or "));
         if (!filter.isEmpty()) {
             orThrow("ss -K", onNode(() -> node.shell().exec("ss", "-K", "-tnH", filter)));
@@ -265,55 +326,11 @@ final class ProxiedNode {
     }
 
     Chains chains() {
-        Shell.Result saved = onNode(() -> node.shell().exec("iptables-save", "-c", "-t", "mangle"));
-        return Chains.parse(orThrow("iptables-save", saved));
+        return firewall.chains();
     }
 
     void restore(String rules) {
-        orThrow("iptables-restore", tryRestore(rules));
-    }
-
-    private Shell.Result tryRestore(String rules) {
-        return onNode(() -> node.shell()
-                .exec(
-                        "sh",
-                        "-c",
-                        "printf '%s' \"$1\" | iptables-restore --noflush -w 5",
-                        "changing firewall rules",
-                        rules));
-    }
-
-    void slowTowards(String peer, ToxicDirection direction, Duration latency, Duration jitter) {
-        proxies.slow(plan.toPeer(peer), direction, latency, jitter);
-    }
-
-    void unslowTowards(String peer, ToxicDirection direction) {
-        proxies.unslow(plan.toPeer(peer), direction);
-    }
-
-    void slowClients(ToxicDirection direction, Duration latency, Duration jitter) {
-        proxies.slow(plan.forClients(), direction, latency, jitter);
-    }
-
-    void unslowClients(ToxicDirection direction) {
-        proxies.unslow(plan.forClients(), direction);
-    }
-
-    /** Impairs what passes the proxies to a peer. */
-    void impairTowards(String peer, ToxicDirection direction, Impairment how) {
-        proxies.impair(plan.toPeer(peer), direction, how);
-    }
-
-    void unimpairTowards(String peer, ToxicDirection direction) {
-        proxies.unimpair(plan.toPeer(peer), direction);
-    }
-
-    void impairClients(ToxicDirection direction, Impairment how) {
-        proxies.impair(plan.forClients(), direction, how);
-    }
-
-    void unimpairClients(ToxicDirection direction) {
-        proxies.unimpair(plan.forClients(), direction);
+        firewall.restore(rules);
     }
 
     /** Resets the established connections that this node opened to these peers. */
@@ -323,17 +340,12 @@ final class ProxiedNode {
                 .toList());
     }
 
-    /** Resets the established connections between clients and this node. */
-    void resetClients() {
-        reset(plan.forClients());
-    }
-
     /**
      * Toxiproxy alone would close an established connection with a FIN, and only once it carries data. Instead, the
      * kernel destroys both of the proxy's sockets, which sends a RST to each remote end. A toxic keeps the proxy from
      * closing the second socket itself when it loses the first.
      */
-    private void reset(List<ProxyPlan.Spec> specs) {
+    void reset(List<ProxyPlan.Spec> specs) {
         String filter = Sockets.proxyEnds(sockets(), specs);
         if (filter.isEmpty()) {
             return;
@@ -397,12 +409,12 @@ final class ProxiedNode {
                         digest(rules));
     }
 
-    private static String digest(String text) {
+    static String digest(String text) {
         byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash, 0, 6);
     }
 
-    private String orThrow(String program, Shell.Result result) {
+    String orThrow(String program, Shell.Result result) {
         if (result.timedOut()) {
             return onNode(result::orThrow);
         }
@@ -415,7 +427,7 @@ final class ProxiedNode {
         return result.out();
     }
 
-    private <T> T onNode(Supplier<T> action) {
+    <T> T onNode(Supplier<T> action) {
         try {
             return action.get();
         } catch (ShellException e) {

@@ -61,7 +61,8 @@ final class Proxies {
     void create(Collection<ProxyPlan.Spec> specs) {
         talk("create proxies", () -> {
             for (ProxyPlan.Spec spec : specs) {
-                client.createProxy(spec.name(), "0.0.0.0:" + spec.listen(), spec.address() + ":" + spec.port());
+                client.createProxy(
+                        spec.name(), "0.0.0.0:" + spec.listen(), IpFamily.endpoint(spec.address(), spec.port()));
             }
             return specs;
         });

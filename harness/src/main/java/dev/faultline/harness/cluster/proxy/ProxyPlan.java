@@ -2,6 +2,8 @@ package dev.faultline.harness.cluster.proxy;
 
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.Ports;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,11 +48,19 @@ final class ProxyPlan {
         boolean forClients() {
             return peer == null;
         }
+
+        boolean forProbe() {
+            return port == PROBE_PORT;
+        }
     }
 
     private final Set<Integer> systemPorts;
     private final List<Integer> peerPorts;
     private final List<Spec> specs = new CopyOnWriteArrayList<>();
+
+    /** The proxies that lead to the further addresses of peers, by name. */
+    private final Map<String, Spec> further = new HashMap<>();
+
     private int listen = LISTEN_FIRST;
 
     /** The proxies for clients of the node at {@code address}. */
@@ -103,8 +113,31 @@ final class ProxyPlan {
         return added;
     }
 
+    /**
+     * Plans a proxy for each port at each further address of the peers, because a server may listen on only one. It
+     * returns those that are new, and drops those whose address is gone.
+     */
+    List<Spec> cover(Map<String, List<String>> addresses) {
+        specs.removeAll(further.values());
+        List<Spec> added = new ArrayList<>();
+        for (Spec main : specs()) {
+            List<String> all = main.peer() == null ? List.of() : addresses.getOrDefault(main.peer(), List.of());
+            for (String address :
+                    all.stream().filter(each -> !each.equals(main.address())).toList()) {
+                String name = main.name() + "-at-" + address.replace(':', '.');
+                if (!further.containsKey(name)) {
+                    further.put(name, new Spec(name, nextListen(), main.port(), address, main.peer()));
+                    added.add(further.get(name));
+                }
+                specs.add(further.get(name));
+            }
+        }
+        return added;
+    }
+
     /** Makes the proxies to a peer lead to its new address. */
     void movePeer(String peer, String address) {
+        specs.removeIf(spec -> peer.equals(spec.peer()) && further.containsValue(spec));
         specs.replaceAll(spec ->
                 peer.equals(spec.peer()) ? new Spec(spec.name(), spec.listen(), spec.port(), address, peer) : spec);
     }

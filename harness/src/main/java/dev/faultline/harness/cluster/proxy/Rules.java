@@ -21,6 +21,9 @@ final class Rules {
     static final String LOSS = "FAULTLINE_LOSS";
     private static final String COPY = "FAULTLINE_COPY";
 
+    /** Matches the TCP packets that carry data. */
+    static final String DATA = "-p tcp --tcp-flags PSH PSH ";
+
     /** Marks the copy of a SYN. Code points that end in binary 11 are reserved for local use. */
     private static final int COPY_DSCP = 47;
 
@@ -63,9 +66,12 @@ final class Rules {
         return redirects("", specs, gateway);
     }
 
-    /** Like {@link #redirects}, but replaces the node's existing redirects. */
-    static String onlyRedirects(Collection<ProxyPlan.Spec> specs, String gateway) {
-        return redirects("-F " + PEERS + "\n-F " + CLIENTS + "\n", specs, gateway);
+    /** Like {@link #redirects}, but replaces the node's existing redirects. The addresses of {@code nodes} are no clients. */
+    static String onlyRedirects(Collection<ProxyPlan.Spec> specs, String gateway, List<String> nodes) {
+        String exempt = nodes.stream()
+                .map(node -> "-A " + CLIENTS + " -s " + node + " -j RETURN\n")
+                .collect(Collectors.joining());
+        return redirects("-F " + PEERS + "\n-F " + CLIENTS + "\n" + exempt, specs, gateway);
     }
 
     private static String redirects(String first, Collection<ProxyPlan.Spec> specs, String gateway) {
@@ -113,7 +119,7 @@ final class Rules {
     /** Applies {@link #refusals} to these proxies. Their rules go between those that set and clear the mark. */
     static String copies(Collection<ProxyPlan.Spec> specs) {
         return mangle(specs.stream()
-                .filter(spec -> spec.port() != ProxyPlan.PROBE_PORT)
+                .filter(spec -> !spec.forProbe())
                 .map(spec -> "-I %s 2 -d %s -p tcp --dport %d -j TEE --gateway %2$s"
                         .formatted(COPY, spec.address(), spec.port()))
                 .toList());

@@ -29,7 +29,7 @@ public record SharedHost(String clients, int sshPort) {
     /** The number of the system's ports that fit into one multiport rule. */
     static final int PORTS_MAX = 14;
 
-    private static final int DATAGRAMS = 7470;
+    static final int DATAGRAMS = 7470;
     private static final String DOOR = "FAULTLINE_DOOR";
     private static final String PASS = "FAULTLINE_PASS";
 
@@ -102,13 +102,17 @@ public record SharedHost(String clients, int sshPort) {
                 "-p tcp -m multiport --ports " + served + " " + ssh,
                 "-p tcp -m multiport --ports " + joined(entrances.values()) + " -m multiport ! --ports " + served + " "
                         + ssh,
-                "-p udp -m multiport --ports " + joined(systems(ports)) + "," + DATAGRAMS + " ");
+                "-p udp " + onPorts(ports) + "," + DATAGRAMS + " ");
         return Rules.chains("-d " + address + " ", faulty)
                 + ways(address, ports, entrances, peers)
                 + door(
                         served,
                         plan,
                         Stream.concat(Stream.of(clients), peers.stream()).toList());
+    }
+
+    static String onPorts(Ports ports) {
+        return "-m multiport --ports " + joined(systems(ports));
     }
 
     private static String joined(Collection<Integer> ports) {

@@ -76,6 +76,6 @@ interface BrokenConnections extends Fault {
 
     @Override
     default Injection inject(Field field) {
-        return new ConnectionInjection(field, reach(), impairment());
+        return BypassProof.ofProxies(field, reach(), () -> new ConnectionInjection(field, reach(), impairment()));
     }
 }

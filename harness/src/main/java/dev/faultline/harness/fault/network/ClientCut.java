@@ -52,6 +52,7 @@ record ClientCut(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return new ClientCutInjection(field, List.copyOf(targets));
+        return BypassProof.ofProxies(
+                field, Reach.clientsOf(targets), () -> new ClientCutInjection(field, List.copyOf(targets)));
     }
 }

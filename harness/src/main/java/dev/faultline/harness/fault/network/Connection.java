@@ -24,7 +24,7 @@ public final class Connection implements FaultKind {
 
     @Override
     public String about() {
-        return "connections between two nodes, or of a node's clients, are reset or left half-open (open, but no data passes)";
+        return "connections between two nodes, or of a node's clients, are reset, left half-open (open, but no data passes), or lose their replies";
     }
 
     @Override
@@ -47,9 +47,15 @@ public final class Connection implements FaultKind {
         return List.of(List.of("reset", "half-open", "reset-client", "half-open-client"));
     }
 
+    /** Drawing these unasked would change the faults of released seeds. */
+    @Override
+    public List<String> shapesOnRequest() {
+        return LostReply.SHAPES;
+    }
+
     @Override
     public List<String> clientShapes() {
-        return List.of("reset-client", "half-open-client");
+        return List.of("reset-client", "half-open-client", "lost-reply-client");
     }
 
     @Override
@@ -76,7 +82,14 @@ public final class Connection implements FaultKind {
         SortedSet<Link> links = Reach.ofClients(shape)
                 ? Collections.emptySortedSet()
                 : new TreeSet<>(List.of(DrawnLinks.one(nodes, targets, dice)));
-        return shape.startsWith("reset") ? new Reset(first, links) : new HalfOpen(first, links);
+        return create(shape, first, links);
+    }
+
+    private static Fault create(String shape, SortedSet<String> targets, SortedSet<Link> links) {
+        if (LostReply.SHAPES.contains(shape)) {
+            return new LostReply(targets, links);
+        }
+        return shape.startsWith("reset") ? new Reset(targets, links) : new HalfOpen(targets, links);
     }
 
     @Override
@@ -86,24 +99,20 @@ public final class Connection implements FaultKind {
 
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
-        SortedSet<Link> links = site.linksUnless(Reach.ofClients(shape));
-        return shape.startsWith("reset") ? new Reset(site.targets(), links) : new HalfOpen(site.targets(), links);
+        return create(shape, site.targets(), site.linksUnless(Reach.ofClients(shape)));
     }
 
     @Override
     public List<Form> forms() {
-        return List.of(
-                new Form(
-                        "Reset",
-                        NAME,
-                        Reach.shapes("reset"),
-                        List.of("targets", "links"),
-                        f -> new Reset(f.nodes("targets"), Reach.links(f))),
-                new Form(
-                        "HalfOpen",
-                        NAME,
-                        Reach.shapes("half-open"),
-                        List.of("targets", "links"),
-                        f -> new HalfOpen(f.nodes("targets"), Reach.links(f))));
+        return List.of(form("Reset", "reset"), form("HalfOpen", "half-open"), form("LostReply", "lost-reply"));
+    }
+
+    private static Form form(String name, String shape) {
+        return new Form(
+                name,
+                NAME,
+                Reach.shapes(shape),
+                List.of("targets", "links"),
+                f -> create(shape, f.nodes("targets"), Reach.links(f)));
     }
 }

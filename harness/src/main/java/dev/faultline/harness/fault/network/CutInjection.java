@@ -45,7 +45,6 @@ final class CutInjection implements Injection {
     private final Traffic before;
     private final long stood;
     private Set<Link> released;
-    private DetourProof detours = DetourProof.NONE;
     private long healing;
     private long healed;
     private long dropped;
@@ -89,7 +88,6 @@ final class CutInjection implements Injection {
     @Override
     public void observe() {
         dropped = network.dropped(cut.links());
-        detours = DetourProof.take(field, cut.links());
         healing = field.clock().nanos();
     }
 
@@ -115,7 +113,7 @@ final class CutInjection implements Injection {
                 + crossed(before, blocked) + " before the fault, and " + crossed(after, released) + " after the heal)"
                 + (others.isEmpty() ? "" : "; " + kept + " crossed other links")
                 + "; the firewall dropped " + dropped + " packets";
-        return detours.addTo(new Evidence(
+        return new Evidence(
                 gone && restLives && dropped > 0,
                 stood,
                 healing,
@@ -125,7 +123,7 @@ final class CutInjection implements Injection {
                         "datagrams",
                         Datagrams.matrix(field.cluster().names(), before, during, after),
                         "droppedPackets",
-                        dropped)));
+                        dropped));
     }
 
     /**

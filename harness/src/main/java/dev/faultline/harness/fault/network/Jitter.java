@@ -58,6 +58,6 @@ public record Jitter(SortedSet<String> targets, SortedSet<Link> links, int jitte
 
     @Override
     public Injection inject(Field field) {
-        return new JitterInjection(field, reach(), how(), jitterMillis);
+        return BypassProof.ofProxies(field, reach(), () -> new JitterInjection(field, reach(), how(), jitterMillis));
     }
 }

@@ -65,6 +65,6 @@ public record Loss(String shape, SortedSet<String> targets, SortedSet<Link> link
 
     @Override
     public Injection inject(Field field) {
-        return new LossInjection(field, this);
+        return BypassProof.ofLoss(field, links, new LossInjection(field, this));
     }
 }

@@ -52,7 +52,6 @@ final class LossInjection implements Injection {
     private final Loss loss;
     private final Traffic before;
     private final long stood;
-    private DetourProof detours = DetourProof.NONE;
     private long healing;
     private long healed;
 
@@ -67,7 +66,6 @@ final class LossInjection implements Injection {
 
     @Override
     public void observe() {
-        detours = DetourProof.takeAtReceivers(field, loss.links());
         healing = field.clock().nanos();
     }
 
@@ -89,7 +87,7 @@ final class LossInjection implements Injection {
                         loss.links(),
                         link -> asAsked(during.on(link)) && whole(before.on(link)) && whole(after.on(link)))
                 && all(others, link -> whole(during.on(link)));
-        return detours.addTo(new Evidence(
+        return new Evidence(
                 proved,
                 stood,
                 healing,
@@ -98,7 +96,7 @@ final class LossInjection implements Injection {
                 Map.of(
                         "askedPercent", 100 * loss.probability(),
                         "measuredPercent", percentLost(Datagrams.total(during, loss.links())),
-                        "datagrams", Datagrams.matrix(field.cluster().names(), before, during, after))));
+                        "datagrams", Datagrams.matrix(field.cluster().names(), before, during, after)));
     }
 
     private String summary(Traffic during, Traffic after, Set<Link> others, List<String> left) {

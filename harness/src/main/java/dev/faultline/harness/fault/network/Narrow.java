@@ -63,6 +63,9 @@ public record Narrow(SortedSet<String> targets, SortedSet<Link> links, int kilob
 
     @Override
     public Injection inject(Field field) {
-        return new TransferInjection(field, reach(), how(), new Passage.Rate(kilobytesPerSecond));
+        return BypassProof.ofProxies(
+                field,
+                reach(),
+                () -> new TransferInjection(field, reach(), how(), new Passage.Rate(kilobytesPerSecond)));
     }
 }

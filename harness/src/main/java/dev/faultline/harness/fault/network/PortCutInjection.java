@@ -25,7 +25,6 @@ final class PortCutInjection implements Injection {
     private final List<Integer> otherPorts;
     private final long before;
     private final long from;
-    private DetourProof detours = DetourProof.NONE;
     private long during;
     private long othersDuring;
     private long dropped;
@@ -60,7 +59,6 @@ final class PortCutInjection implements Injection {
                 .mapToLong(port -> responding(port, TO_RESPOND))
                 .sum();
         dropped = firewall.dropped(fault.links(), fault.port());
-        detours = DetourProof.take(field, fault.links());
         to = field.clock().nanos();
     }
 
@@ -87,7 +85,7 @@ final class PortCutInjection implements Injection {
                         + Datagrams.total(traffic, fault.links())
                         + " probe datagrams crossed these links; the firewall dropped "
                         + dropped + " packets";
-        return detours.addTo(new Evidence(
+        return new Evidence(
                 blocked && restPasses,
                 from,
                 to,
@@ -98,7 +96,7 @@ final class PortCutInjection implements Injection {
                         "respondingLinks", Map.of("before", before, "during", during, "after", after),
                         "otherPorts", otherPorts,
                         "otherPortsResponding", othersDuring,
-                        "droppedPackets", dropped)));
+                        "droppedPackets", dropped));
     }
 
     private static boolean mostArrived(Traffic traffic, Link link) {

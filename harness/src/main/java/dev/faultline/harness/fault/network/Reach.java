@@ -26,6 +26,10 @@ record Reach(SortedSet<String> targets, SortedSet<Link> links) {
         links = Fault.frozen(links);
     }
 
+    static Reach clientsOf(SortedSet<String> targets) {
+        return new Reach(targets, Collections.emptySortedSet());
+    }
+
     boolean ofClients() {
         return links.isEmpty();
     }
@@ -89,17 +93,6 @@ record Reach(SortedSet<String> targets, SortedSet<Link> links) {
         } else {
             network.unimpair(links);
         }
-    }
-
-    /** The system's connections that bypass the proxies, one line each. */
-    List<String> bypasses(Network network) {
-        return ofClients() ? List.of() : network.bypasses(links);
-    }
-
-    static String bypassed(List<String> bypasses) {
-        return bypasses.isEmpty()
-                ? "no connection bypasses the proxy that injects the fault"
-                : bypasses.size() + " connections bypass the proxy that injects the fault";
     }
 
     /** The subject of a sentence about the measurements on a link, or between a node and its clients. */

@@ -66,6 +66,7 @@ public record Slice(SortedSet<String> targets, SortedSet<Link> links, int sliceB
 
     @Override
     public Injection inject(Field field) {
-        return new TransferInjection(field, reach(), how(), new Passage.Pieces(sliceBytes));
+        return BypassProof.ofProxies(
+                field, reach(), () -> new TransferInjection(field, reach(), how(), new Passage.Pieces(sliceBytes)));
     }
 }

@@ -47,6 +47,6 @@ public record SlowClients(SortedSet<String> targets, Duration latency, Duration 
 
     @Override
     public Injection inject(Field field) {
-        return new SlowClientsInjection(field, this);
+        return BypassProof.ofProxies(field, Reach.clientsOf(targets), () -> new SlowClientsInjection(field, this));
     }
 }

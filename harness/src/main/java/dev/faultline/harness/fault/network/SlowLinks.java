@@ -54,6 +54,6 @@ public record SlowLinks(SortedSet<String> targets, SortedSet<Link> links, Durati
 
     @Override
     public Injection inject(Field field) {
-        return new SlowLinksInjection(field, this);
+        return BypassProof.ofProxies(field, new Reach(targets, links), () -> new SlowLinksInjection(field, this));
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 
 /**
  * An active delay of links, proved by one-way delays on test connections through the proxies, opened from both ends.
- * Only the affected direction may be slow, and no connection of the system may bypass the proxies.
+ * Only the affected direction may be slow.
  */
 final class SlowLinksInjection implements Injection {
     private final Field field;
@@ -25,7 +25,6 @@ final class SlowLinksInjection implements Injection {
     private final Duration late;
     private final Map<Link, Sample> before;
     private final Map<Link, Sample> during;
-    private final List<String> bypasses;
     private final long from;
     private final Duration measuredFor;
     private long to;
@@ -69,7 +68,6 @@ final class SlowLinksInjection implements Injection {
         network.slow(slow.links(), slow.latency(), slow.jitter());
         long stood = field.clock().nanos();
         this.during = measure(this::sparesReverse);
-        this.bypasses = network.bypasses(slow.links());
         this.from = field.clock().nanos();
         this.measuredFor = Duration.ofNanos(from - stood);
     }
@@ -93,12 +91,11 @@ final class SlowLinksInjection implements Injection {
     @Override
     public Evidence evidence() {
         Map<Link, Sample> after = measure(this::prompt);
-        boolean proved = bypasses.isEmpty()
-                && slow.links().stream()
-                        .allMatch(link -> sample(during, link).least().compareTo(late) >= 0
-                                && sparesReverse(link, sample(during, link))
-                                && prompt(link, sample(before, link))
-                                && prompt(link, sample(after, link)));
+        boolean proved = slow.links().stream()
+                .allMatch(link -> sample(during, link).least().compareTo(late) >= 0
+                        && sparesReverse(link, sample(during, link))
+                        && prompt(link, sample(before, link))
+                        && prompt(link, sample(after, link)));
         Map<String, Object> numbers = new TreeMap<>();
         slow.links()
                 .forEach(link -> numbers.put(
@@ -107,7 +104,6 @@ final class SlowLinksInjection implements Injection {
                                 "before", sample(before, link).numbers(),
                                 "during", sample(during, link).numbers(),
                                 "after", sample(after, link).numbers())));
-        numbers.put("bypasses", bypasses);
         return new Evidence(
                 proved,
                 from,
@@ -128,7 +124,6 @@ final class SlowLinksInjection implements Injection {
                     + Durations.millis(sample(after, link).least())
                     + " ms after the heal");
         }
-        parts.add(Reach.bypassed(bypasses));
         return String.join("; ", parts);
     }
 

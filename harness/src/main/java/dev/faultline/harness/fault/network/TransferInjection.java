@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An active bandwidth limit or fragmentation, proved by transfers on test connections through the proxies, opened from
- * both ends. Only the affected direction may be impaired, and no connection of the system may bypass the proxies.
+ * both ends. Only the affected direction may be impaired.
  */
 final class TransferInjection implements Injection {
     private final Field field;
@@ -31,7 +31,6 @@ final class TransferInjection implements Injection {
     private final Passage passage;
     private final Map<String, Sample> before;
     private final Map<String, Sample> standing;
-    private final List<String> bypasses;
     private final long from;
     private final Duration measuredFor;
     private Map<String, Sample> ending = Map.of();
@@ -49,7 +48,6 @@ final class TransferInjection implements Injection {
         reach.impair(network, how);
         this.from = field.clock().nanos();
         this.standing = measure(this::undisturbed);
-        this.bypasses = reach.bypasses(network);
         this.measuredFor = Duration.ofNanos(field.clock().nanos() - from);
     }
 
@@ -91,8 +89,7 @@ final class TransferInjection implements Injection {
     @Override
     public Evidence evidence() {
         Map<String, Sample> after = measure(this::plain);
-        boolean proved = bypasses.isEmpty()
-                && !ending.isEmpty()
+        boolean proved = !ending.isEmpty()
                 && before.values().stream().allMatch(this::plain)
                 && standing.values().stream().allMatch(this::impaired)
                 && ending.values().stream().allMatch(this::impaired)
@@ -108,10 +105,6 @@ final class TransferInjection implements Injection {
             numbers.put(way, times);
             parts.add(summary(way, after));
         }
-        if (!reach.ofClients()) {
-            parts.add(Reach.bypassed(bypasses));
-        }
-        numbers.put("bypasses", bypasses);
         return new Evidence(
                 proved,
                 from,

@@ -94,14 +94,16 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
     @Override
     public Cluster provide(String run, int nodes, Ports ports) {
         system.containers.forEach(each -> system.network.addPeerPorts(each.node(), each.peerPorts()));
+        Map<String, List<String>> addresses = Attachment.addresses(system.containers);
+        system.network.cover(addresses);
         system.network.resetBypasses();
         for (Attachment each : system.containers) {
-            List<String> clients =
-                    each.bypasses(nodes().stream().map(Node::address).toList());
+            List<String> clients = each.bypasses(
+                    addresses.values().stream().flatMap(List::stream).toList());
             if (!clients.isEmpty()) {
                 throw new ProviderException(
                         each.member().name() + " cannot get faults: the connection from " + clients.get(0)
-                                + " bypasses Faultline's proxy; connect over IPv4, after the container has started",
+                                + " bypasses Faultline's proxy; connect after the container has started",
                         null);
             }
         }

@@ -49,9 +49,12 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
             throw new IllegalStateException(name + " cannot get faults: it has exited");
         }
         Map<String, ContainerNetwork> networks = info.getNetworkSettings().getNetworks();
-        ContainerNetwork network = networks.getOrDefault(
-                info.getHostConfig().getNetworkMode(),
-                networks.values().iterator().next());
+        // The network mode is a network's name or its ID.
+        String mode = String.valueOf(info.getHostConfig().getNetworkMode());
+        ContainerNetwork network = networks.values().stream()
+                .filter(each -> mode.equals(each.getNetworkID()))
+                .findFirst()
+                .orElse(networks.getOrDefault(mode, networks.values().iterator().next()));
         SshKey login = SshKey.fresh("faultline-client");
         SshKey host = SshKey.fresh("faultline-" + node);
         startTools(container.getDockerClient(), info.getId(), images, login, host);
@@ -166,23 +169,26 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
                 .map(line -> line.split("\\s+", -1)[3].replaceFirst(".*:", ""));
     }
 
-    /** Keeps the connections from these addresses out of the client proxies, since they pass a proxy at their source. */
-    void exempt(List<String> peers) {
-        String rules = peers.stream()
-                .map(peer -> " && nat -A FAULTLINE_KNOWN -s " + peer + " -j ACCEPT")
-                .collect(Collectors.joining());
-        shell.script("changing firewall rules", """
-                nat() { iptables -w 5 -t nat "$@"; }
-                nat -N FAULTLINE_KNOWN 2>/dev/null && nat -I PREROUTING -j FAULTLINE_KNOWN
-                nat -F FAULTLINE_KNOWN""" + rules).orThrow();
+    /** By node, the addresses that these containers have now on all their networks. */
+    static Map<String, List<String>> addresses(List<Attachment> running) {
+        return running.stream().collect(Collectors.toMap(each -> each.node.name(), Attachment::addresses));
+    }
+
+    private List<String> addresses() {
+        return container.getCurrentContainerInfo().getNetworkSettings().getNetworks().values().stream()
+                .flatMap(network -> Stream.of(network.getIpAddress(), network.getGlobalIPv6Address()))
+                .filter(address -> address != null && !address.isEmpty())
+                .toList();
     }
 
     /** The addresses of the clients whose connections pass no proxy. */
     List<String> bypasses(List<String> peers) {
-        String others = peers.stream().map(peer -> " or dst " + peer).collect(Collectors.joining());
+        String others = peers.stream()
+                .map(peer -> " or dst " + (peer.contains(":") ? "[" + peer + "]" : peer))
+                .collect(Collectors.joining());
         String filter = portFilter() + " and not ( dst 127.0.0.0/8 or dst [::1]" + others + " )";
         // A module may have connected while it set the container up, and its pool would keep that connection.
-        shell.exec("ss", "-K", "-Htn", "state", "established", filter + " and dst 0.0.0.0/0");
+        shell.exec("ss", "-K", "-Htn", "state", "established", filter);
         return shell.exec("ss", "-Htn", "state", "established", filter)
                 .orThrow()
                 .lines()

@@ -83,8 +83,7 @@ public final class Attachments {
         attached.put(name, fresh);
         List<Attachment> running =
                 attached.values().stream().filter(Attachment::isRunning).toList();
-        running.forEach(each -> each.exempt(
-                running.stream().map(other -> other.node().address()).toList()));
+        network.cover(Attachment.addresses(running));
     }
 
     /** The containers as they run now, for one run. */

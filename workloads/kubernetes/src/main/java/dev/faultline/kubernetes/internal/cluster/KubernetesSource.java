@@ -66,7 +66,8 @@ public final class KubernetesSource implements ProviderSource {
             "slow/bandwidth-client",
             "slow/slicer-client",
             "connection/reset-client",
-            "connection/half-open-client");
+            "connection/half-open-client",
+            "connection/lost-reply-client");
 
     /** The kinds that read or change the pods' controller. */
     private static final List<String> NEED_TEMPLATE =

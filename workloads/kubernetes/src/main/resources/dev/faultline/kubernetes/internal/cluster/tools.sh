@@ -38,21 +38,26 @@ await_silence() {
     echo "no heartbeat for $silence s"
 }
 
+# Removes Faultline's chains from the table $2 of $1, which is iptables or ip6tables. Both use the backend of iptables.
+remove_chains() {
+    local backend rules
+    backend=$(readlink -f "$(command -v iptables)")
+    for _ in 1 2 3 4 5; do
+        rules=$("$backend" "$1" -w -t "$2" -S) || continue
+        [[ $rules == *FAULTLINE_* ]] || return 0
+        printf '*%s\n%s\n%s\n%s\nCOMMIT\n' "$2" \
+            "$(sed -n '/-j FAULTLINE_/s/^-A/-D/p' <<< "$rules")" \
+            "$(sed -n 's/^-N FAULTLINE_/-F FAULTLINE_/p' <<< "$rules")" \
+            "$(sed -n 's/^-N FAULTLINE_/-X FAULTLINE_/p' <<< "$rules")" | "$backend" "$1-restore" --noflush -w 5
+    done
+    echo "cannot remove the firewall rules of the table $2"
+    return 1
+}
+
 # Rules belong to the pod, and would outlive this container.
 remove_rules() {
-    local table rules
-    for table in mangle nat; do
-        for _ in 1 2 3 4 5; do
-            rules=$(iptables -w -t $table -S) || continue
-            [[ $rules == *FAULTLINE_* ]] || continue 2
-            printf '*%s\n%s\n%s\n%s\nCOMMIT\n' $table \
-                "$(sed -n '/-j FAULTLINE_/s/^-A/-D/p' <<< "$rules")" \
-                "$(sed -n 's/^-N FAULTLINE_/-F FAULTLINE_/p' <<< "$rules")" \
-                "$(sed -n 's/^-N FAULTLINE_/-X FAULTLINE_/p' <<< "$rules")" | iptables-restore --noflush -w 5
-        done
-        echo "cannot remove the firewall rules of the table $table"
-        return 1
-    done
+    remove_chains ip6tables mangle &> /dev/null # These only count packets, and a kernel may lack IPv6.
+    remove_chains iptables mangle && remove_chains iptables nat || return 1
     ip route flush proto 147
     echo "removed the firewall rules"
 }

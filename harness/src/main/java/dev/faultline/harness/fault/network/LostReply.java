@@ -1,0 +1,50 @@
+package dev.faultline.harness.fault.network;
+
+import dev.faultline.harness.fault.Fault;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.net.Impairment;
+import dev.faultline.harness.net.Link;
+import java.util.List;
+import java.util.SortedSet;
+
+/**
+ * Requests pass, but the replies are withheld, and the connections are reset at the heal. The caller cannot know
+ * whether its requests took effect. The connections are half-open in one direction only.
+ *
+ * @param links both directions of each link, so that either node may be the caller; empty for client connections
+ */
+record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements BrokenConnections {
+    static final List<String> SHAPES = Reach.shapes("lost-reply");
+
+    LostReply {
+        targets = Fault.frozen(targets);
+        links = Fault.frozen(DrawnLinks.bothWays(links));
+    }
+
+    @Override
+    public Impairment impairment() {
+        return new Impairment.HalfOpen();
+    }
+
+    @Override
+    public String shape() {
+        return SHAPES.get(links.isEmpty() ? 1 : 0);
+    }
+
+    @Override
+    public String summary() {
+        return "lose the replies " + (links.isEmpty() ? "to the " : "on ") + new Reach(targets, links);
+    }
+
+    @Override
+    public String description() {
+        return summary();
+    }
+
+    @Override
+    public Injection inject(Field field) {
+        Reach reach = new Reach(targets, links);
+        return BypassProof.ofProxies(field, reach, () -> new LostReplyInjection(field, reach));
+    }
+}

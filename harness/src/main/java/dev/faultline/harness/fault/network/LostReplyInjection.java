@@ -1,0 +1,125 @@
+package dev.faultline.harness.fault.network;
+
+import dev.faultline.harness.fault.Evidence;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.net.Fate;
+import dev.faultline.harness.net.Held;
+import dev.faultline.harness.net.internal.ReplyPath;
+import dev.faultline.harness.net.internal.ReplyPath.Totals;
+import dev.faultline.harness.net.internal.SystemTraffic;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * An active {@link LostReply}, proved by the bytes that the servers sent and the callers did not get. A test connection
+ * on each path shows that requests pass even if the system is idle, and that the heal ends the connections.
+ */
+final class LostReplyInjection implements Injection {
+    private static final Duration TO_ANSWER = Timeouts.seconds(5);
+    private static final Duration PACE = Duration.ofMillis(50);
+
+    private final Field field;
+    private final Reach reach;
+    private final List<ReplyPath> paths;
+    private final List<Held> held;
+    private final boolean answeredBefore;
+    private final long from;
+
+    /** Callers that wait for each reply send nothing more a moment after the injection, so the count starts before it. */
+    private final List<Totals> before;
+
+    private final List<Totals> atStart;
+    private List<Totals> atEnd;
+    private long to;
+
+    LostReplyInjection(Field field, Reach reach) {
+        SystemTraffic traffic = SystemTraffic.of(field.cluster().network())
+                .orElseThrow(() -> new IllegalStateException("the network of this provider cannot withhold replies"));
+        this.field = field;
+        this.reach = reach;
+        this.paths = List.copyOf(reach.each(field.cluster(), traffic::clientReplies, traffic::replies)
+                .values());
+        this.held = connect();
+        try {
+            this.answeredBefore = await(held, fate -> !fate.answers().isEmpty());
+            this.before = totals();
+            field.cluster().each(paths, ReplyPath::withhold);
+            this.from = field.clock().nanos();
+            this.atStart = totals();
+        } catch (RuntimeException e) {
+            field.cluster().each(held, Held::close);
+            throw e;
+        }
+        this.atEnd = atStart;
+    }
+
+    private List<Held> connect() {
+        return List.copyOf(reach.hold(field.cluster()).values());
+    }
+
+    private List<Totals> totals() {
+        return field.cluster().map(paths, ReplyPath::totals);
+    }
+
+    private boolean await(List<Held> connections, Predicate<Fate> condition) {
+        return Await.until(
+                field.clock(),
+                TO_ANSWER,
+                PACE,
+                () -> field.cluster().map(connections, Held::fate).stream().allMatch(condition));
+    }
+
+    private Stream<Totals> since(List<Totals> earlier) {
+        return IntStream.range(0, paths.size()).mapToObj(i -> atEnd.get(i).minus(earlier.get(i)));
+    }
+
+    private boolean probesWithheld() {
+        return since(atStart).map(Totals::probe).allMatch(bytes -> bytes.withheld() > bytes.delivered());
+    }
+
+    @Override
+    public void observe() {
+        Await.until(field.clock(), TO_ANSWER, PACE, () -> {
+            atEnd = totals();
+            return probesWithheld();
+        });
+        to = field.clock().nanos();
+    }
+
+    @Override
+    public void heal() {
+        field.cluster().each(paths, ReplyPath::reset);
+    }
+
+    /** Earlier replies may still leave a proxy's buffer during the fault, so a few delivered bytes are allowed. */
+    @Override
+    public Evidence evidence() {
+        boolean ended = await(held, fate -> fate.ending() != Fate.Ending.HELD);
+        field.cluster().each(held, Held::close);
+        List<Held> fresh = connect();
+        boolean answered = await(fresh, fate -> !fate.answers().isEmpty()) && answeredBefore;
+        field.cluster().each(fresh, Held::close);
+        long withheld =
+                since(before).mapToLong(path -> path.system().withheld()).sum();
+        long delivered =
+                since(atStart).mapToLong(path -> path.system().delivered()).sum();
+        long probed = since(atStart).mapToLong(path -> path.probe().withheld()).sum();
+        return new Evidence(
+                probesWithheld() && delivered <= withheld && ended && answered,
+                from,
+                to,
+                "the bytes of replies on both sides of the proxies, and test connections",
+                withheld + " bytes of the system's replies were withheld and " + delivered
+                        + " were delivered; test connections lost " + probed + " bytes, "
+                        + (ended ? "were" : "were NOT") + " ended by the heal, and "
+                        + (answered ? "were" : "were NOT") + " answered before and after the fault",
+                Map.of("withheldBytes", withheld, "deliveredBytes", delivered, "probeWithheldBytes", probed));
+    }
+}
