@@ -93,8 +93,7 @@ class ArchitectureTest {
                 .because(
                         "checkers do no input or output and know no clock; only the codecs of histories read files, and a page its own"
                                 + " script and style")
-                .check(ALL.that(
-                        notSerialization().and(not(simpleName("PageParts").or(simpleName("PictureAssets"))))));
+                .check(ALL.that(notSerialization().and(not(simpleName("PictureAssets")))));
     }
 
     /** A class that depends on java.io for nothing but being a throwable or a serial version does no input or output. */

@@ -1,5 +1,6 @@
 package dev.faultline.checkers.catalog;
 
+import dev.faultline.checkers.explain.internal.WitnessEvidence;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
@@ -8,6 +9,7 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.sanity.Substance;
@@ -116,7 +118,7 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
                 -1, type, event.process(), event.function(), value, event.time(), event.error(), event.extra());
     }
 
-    private record OfKey(String key, Witness witness) implements Witness {
+    private record OfKey(String key, Witness witness) implements Witness, Evidence.Source {
         @Override
         public String summary() {
             return "key " + key + ": " + witness.summary();
@@ -130,6 +132,11 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
         @Override
         public List<Cited> cited() {
             return witness.cited();
+        }
+
+        @Override
+        public List<Evidence> evidence() {
+            return WitnessEvidence.of(witness);
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -90,13 +91,13 @@ public final class CausalReverseChecker implements Checker {
         return new Finding(name(), verdict, details);
     }
 
-    private static Tale tale(Operations operations, Reverses reverses) {
+    private static DescribedWitness tale(Operations operations, Reverses reverses) {
         Reverses.Reverse first = reverses.found().get(0);
         Operation read = operations.operation(first.read());
         Operation missed = operations.operation(first.missed());
         Operation seen = operations.operation(first.seen());
         int others = reverses.found().size() - 1;
-        return new Tale(
+        return new DescribedWitness(
                 Words.who(read) + " saw " + seen.call() + " without " + missed.call()
                         + ", which had been acknowledged before that write began"
                         + (others == 0

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -257,7 +258,7 @@ public final class CounterBoundsChecker implements Checker {
             return new Finding(name, verdict, details);
         }
 
-        private Tale tale(Wrong first) {
+        private DescribedWitness tale(Wrong first) {
             int begin = first.read.invokedRank();
             int end = first.read.completedRank();
             long sure = upDone[begin] + downDone[begin];
@@ -292,7 +293,7 @@ public final class CounterBoundsChecker implements Checker {
                     ? ""
                     : "; " + Words.count(wrong.size()) + " of " + Words.count(reads.size(), "read", "reads")
                             + " are wrong";
-            return new Tale(
+            return new DescribedWitness(
                     first.words() + others,
                     story,
                     cited,

@@ -2,6 +2,8 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
+import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -37,7 +39,8 @@ final class Duplicates {
     }
 
     private static Witness witness(Operation read, List<@Nullable Object> repeated, int distinct) {
-        return new Tale(
+        List<String> values = repeated.stream().map(Edn::print).toList();
+        return new DescribedWitness(
                 "one read contains " + Words.count(repeated.size(), "element", "elements") + " more than once: "
                         + Ranges.of(repeated),
                 List.of(
@@ -47,6 +50,7 @@ final class Duplicates {
                                 + " distinct",
                         ADVICE),
                 List.of(Cited.symptom(read, "contains " + Edn.print(repeated.get(0)) + " more than once")),
-                Map.of("duplicated", repeated.stream().map(Edn::print).toList()));
+                Map.of("duplicated", values),
+                List.of(new Evidence.Duplicated("add", values, read.invokedRank())));
     }
 }

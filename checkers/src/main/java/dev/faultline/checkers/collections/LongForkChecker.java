@@ -3,6 +3,7 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -70,12 +71,12 @@ public final class LongForkChecker implements Checker {
         return new Finding(name(), verdict, details);
     }
 
-    private static Tale tale(SingleWrites writes, Forks.Fork fork) {
+    private static DescribedWitness tale(SingleWrites writes, Forks.Fork fork) {
         Operation first = writes.operations.operation(writes.operation(fork.first()));
         Operation second = writes.operations.operation(writes.operation(fork.second()));
         String x = writes.shownKey(fork.x());
         String y = writes.shownKey(fork.y());
-        return new Tale(
+        return new DescribedWitness(
                 Words.who(first) + " saw the write of " + x + " but not of " + y + ", while " + Words.who(second)
                         + " saw the write of " + y + " but not of " + x,
                 List.of(

@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -168,7 +169,7 @@ public final class MonotonicChecker implements Checker {
             return new Finding(name, verdict, details);
         }
 
-        private Tale tale() {
+        private DescribedWitness tale() {
             List<String> story = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
             for (int i = 0; i < back.size(); i += 2) {
@@ -190,7 +191,8 @@ public final class MonotonicChecker implements Checker {
                     + (back.size() == 2
                             ? ""
                             : "; " + Words.count(back.size() / 2, "read", "reads") + " returned a decreased value");
-            return new Tale(summary, story, cited, Map.of("reads", reads.size(), "wentBack", back.size() / 2));
+            return new DescribedWitness(
+                    summary, story, cited, Map.of("reads", reads.size(), "wentBack", back.size() / 2));
         }
     }
 }

@@ -3,6 +3,9 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Unknown;
@@ -16,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +46,7 @@ public final class ReplicaChecker implements Checker {
     private record Answer(Operation read, @Nullable Object value) {}
 
     /** @param odd an answer with the rarest value */
-    private record Difference(Object key, Answer odd, Answer usual) {}
+    private record Difference(Object key, Answer odd, Answer usual, List<Answer> all) {}
 
     private final View view;
     private final int afterRank;
@@ -90,7 +94,10 @@ public final class ReplicaChecker implements Checker {
                 List<List<Answer>> groups = new ArrayList<>(byValue.values());
                 groups.sort(Comparator.comparingInt(List::size));
                 differences.add(new Difference(
-                        key, groups.get(0).get(0), groups.get(groups.size() - 1).get(0)));
+                        key,
+                        groups.get(0).get(0),
+                        groups.get(groups.size() - 1).get(0),
+                        LastReads.of(answers, Answer::read)));
             }
         });
         return differences.isEmpty() ? Verdict.valid() : Verdict.invalid(witness(differences));
@@ -102,7 +109,9 @@ public final class ReplicaChecker implements Checker {
         String summary = (first.key.equals(WHOLE) ? "" : "for key " + first.key + ", ")
                 + describe(first.odd, first.usual)
                 + (more == 0 ? "" : ", and " + Words.count(more, "more key differs", "more keys differ"));
-        return new Tale(
+        List<Citation> reads =
+                first.all.stream().map(answer -> result(answer, first.usual)).toList();
+        return new DescribedWitness(
                 summary,
                 List.of("compare the read of " + when(first.odd) + " with the read of " + when(first.usual)),
                 List.of(
@@ -110,7 +119,22 @@ public final class ReplicaChecker implements Checker {
                         Cited.context(first.usual.read, "a last read with the most common value")),
                 Map.of(
                         "keys",
-                        differences.stream().map(one -> one.key.toString()).toList()));
+                        differences.stream().map(one -> one.key.toString()).toList()),
+                List.of(new Evidence.Diverged(first.key.toString(), reads, List.of())));
+    }
+
+    /** An answer in a few words. A collection is described by how it differs from the usual one. */
+    private static Citation result(Answer answer, Answer usual) {
+        List<@Nullable Object> lacking = without(usual.value, answer.value);
+        List<@Nullable Object> extra = without(answer.value, usual.value);
+        boolean odd = !Objects.equals(answer.value, usual.value);
+        String difference = (lacking.isEmpty() ? "" : ", without " + Ranges.of(lacking))
+                + (extra.isEmpty() ? "" : ", with " + Ranges.of(extra));
+        String text = answer.value instanceof Collection<?> all
+                ? Words.count(all.size(), "element", "elements")
+                        + (odd && difference.isEmpty() ? ", in another sequence" : difference)
+                : shortened(answer.value);
+        return new Citation(answer.read.invokedRank(), text, odd);
     }
 
     private static String when(Answer answer) {

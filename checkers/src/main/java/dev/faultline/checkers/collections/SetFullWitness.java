@@ -2,6 +2,8 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import it.unimi.dsi.fastutil.ints.IntList;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the lost, missing, duplicated, unexpected and stale elements of a set, in that order. */
-final class SetFullWitness implements Witness {
+final class SetFullWitness implements Witness, Evidence.Source {
     private static final int TOLD_MAX = 3;
 
     /** The maximum number of reads to cite as lacking a lost element. */
@@ -212,6 +214,23 @@ final class SetFullWitness implements Witness {
                     : "";
             cited.add(Cited.symptom(set.readAfter(last, place), "lacks " + shown + more));
         }
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        List<Evidence> evidence = new ArrayList<>();
+        if (!lost.isEmpty()) {
+            int first = lost.getInt(0);
+            Citation proof = new Citation(
+                    set.readAfter(lastSign(first), 0).invokedRank(), "it lacks " + Edn.print(set.element(first)), true);
+            List<Long> adds = Evidence.ranks(lost.intStream().mapToObj(set::add).toList());
+            evidence.add(new Evidence.Lost(known, "acknowledged or seen", adds.size(), adds, 0, proof));
+        }
+        if (!duplicated.isEmpty()) {
+            Operation read = set.operation(set.twiceBy(duplicated.getInt(0)));
+            evidence.add(new Evidence.Duplicated("add", printed(set.elements(duplicated)), read.invokedRank()));
+        }
+        return evidence;
     }
 
     @Override

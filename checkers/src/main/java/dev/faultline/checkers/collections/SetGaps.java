@@ -2,6 +2,9 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -151,7 +154,25 @@ final class SetGaps {
         Map<String, Object> data = new LinkedHashMap<>(worse.toData());
         data.put("missing", missing);
         String before = worse.summary();
-        return new Tale((before.isEmpty() ? "" : before + "; ") + summary(), story, List.copyOf(cited.values()), data);
+        List<Evidence> evidence = new ArrayList<>(Evidence.Lost.of(worse.acknowledged(), worse.lost(), finals));
+        evidence.add(divergence(gaps.get(0).first()));
+        return new DescribedWitness(
+                (before.isEmpty() ? "" : before + "; ") + summary(),
+                story,
+                List.copyOf(cited.values()),
+                data,
+                evidence);
+    }
+
+    /** Which final reads have the element of this add. */
+    private Evidence divergence(Operation add) {
+        String element = Edn.print(add.argument());
+        List<Citation> reads = new ArrayList<>();
+        for (Operation read : finals) {
+            boolean lacks = !holds(read, add);
+            reads.add(new Citation(read.invokedRank(), (lacks ? "a set without " : "a set with ") + element, lacks));
+        }
+        return new Evidence.Diverged("", reads, List.of(new Citation(add.invokedRank(), "acknowledged", false)));
     }
 
     /** Ranks citations, so that an operation with several roles is cited for the most severe one. */

@@ -2,6 +2,7 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class StaleReads {
                 : returned == missing.size()
                         ? "an earlier read had returned"
                         : "had been acknowledged or returned before it began";
-        return new Tale(
+        return new DescribedWitness(
                 "a read from " + SetGaps.reader(read) + " lacks " + Words.count(elements.size(), "element", "elements")
                         + " (" + Ranges.of(elements) + ") that " + how,
                 List.of(

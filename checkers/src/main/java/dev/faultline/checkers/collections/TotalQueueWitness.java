@@ -2,6 +2,8 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
@@ -13,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Explains the lost, unexpected, duplicated and reordered messages of a queue, in that order. */
-final class TotalQueueWitness implements Witness {
+final class TotalQueueWitness implements Witness, Evidence.Source {
     private static final int TOLD_MAX = 3;
 
     private final QueueFates queue;
@@ -129,6 +131,24 @@ final class TotalQueueWitness implements Witness {
             cited.add(Cited.culprit(queue.operations.operation(overtaking.late()), "sent later, dequeued first"));
         }
         return cited;
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        List<Evidence> evidence = new ArrayList<>();
+        if (!gone.isEmpty()) {
+            List<Long> enqueues = Evidence.ranks(
+                    gone.intStream().mapToObj(queue.operations::operation).toList());
+            Citation empty = Citation.of(cited().get(0));
+            evidence.add(new Evidence.Lost(
+                    queue.acknowledged, Evidence.Lost.ACKNOWLEDGED, queue.lost.size(), enqueues, 0, empty));
+        }
+        if (!duplicated.isEmpty()) {
+            List<String> messages = printed(duplicated).stream().distinct().toList();
+            Operation again = queue.deliveredTo(duplicated.getInt(0));
+            evidence.add(new Evidence.Duplicated("enqueue", messages, again.invokedRank()));
+        }
+        return evidence;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -112,7 +113,7 @@ public final class UniqueIdsChecker implements Checker {
             return new Finding(name, verdict, details);
         }
 
-        private Tale tale() {
+        private DescribedWitness tale() {
             List<@Nullable Object> ids = new ArrayList<>();
             List<String> story = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
@@ -131,7 +132,7 @@ public final class UniqueIdsChecker implements Checker {
             String summary = again.size() == 1
                     ? "id " + Edn.print(ids.get(0)) + " was issued twice"
                     : Words.count(again.size()) + " duplicate ids were issued: " + Ranges.of(ids);
-            return new Tale(
+            return new DescribedWitness(
                     summary,
                     story,
                     cited,

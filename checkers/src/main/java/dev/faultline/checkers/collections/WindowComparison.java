@@ -4,6 +4,7 @@ import dev.faultline.checkers.collections.ShownSums.Difference;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Losses;
@@ -166,7 +167,7 @@ final class WindowComparison {
         long[] excess = left.stream()
                 .mapToLong(each -> each.shown().count() - each.replayed().count())
                 .toArray();
-        return new Tale(
+        return new DescribedWitness(
                 "sums differ from a replay of the log in " + Words.count(wrong.size()) + " of "
                         + Words.count(progress.answers(), "answer", "answers") + ": "
                         + first.differences(log).get(0),

@@ -5,6 +5,8 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Moment;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Explains the first key whose replicas diverged or agreed on a wrong value. It lists the value of each replica, and
  * the write that produced it.
  */
-final class ConvergenceWitness implements Witness {
+final class ConvergenceWitness implements Witness, Evidence.Source {
     private static final int TOLD_MAX = 4;
 
     private final int keys;
@@ -151,6 +153,28 @@ final class ConvergenceWitness implements Witness {
                                 ? Cited.symptom(read, "the last read of " + FinalAnswers.replica(read))
                                 : Cited.culprit(read, "returned a value that was never written")));
         return cited;
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        if (first.breach() != Breach.DIFFERENT) {
+            return List.of();
+        }
+        List<Operation> last = first.last();
+        Operation best = last.stream()
+                .filter(read -> first.mayBeLast(read.value()))
+                .findFirst()
+                .orElse(last.get(0));
+        List<Citation> reads = last.stream()
+                .map(read -> new Citation(
+                        read.invokedRank(), Edn.print(read.value()), !Objects.equals(read.value(), best.value())))
+                .toList();
+        List<Citation> writes = cited().stream()
+                .filter(one -> !one.wrong())
+                .limit(TOLD_MAX)
+                .map(Citation::of)
+                .toList();
+        return List.of(new Evidence.Diverged(first.key(), reads, writes));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.faultline.checkers.explain;
 
+import dev.faultline.checkers.explain.internal.Json;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import java.util.ArrayList;

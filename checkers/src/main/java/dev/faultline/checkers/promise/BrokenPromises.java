@@ -1,5 +1,7 @@
 package dev.faultline.checkers.promise;
 
+import dev.faultline.checkers.explain.internal.WitnessEvidence;
+import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Witness;
@@ -16,7 +18,8 @@ import java.util.stream.Collectors;
  * @param broken the violated guarantees; never empty
  * @param undecided the guarantees whose verdict is UNKNOWN
  */
-record BrokenPromises(List<String> kept, Map<String, Invalid> broken, List<String> undecided) implements Witness {
+record BrokenPromises(List<String> kept, Map<String, Invalid> broken, List<String> undecided)
+        implements Witness, Evidence.Source {
 
     @Override
     public String summary() {
@@ -42,6 +45,11 @@ record BrokenPromises(List<String> kept, Map<String, Invalid> broken, List<Strin
         return broken.values().stream()
                 .flatMap(verdict -> verdict.witness().cited().stream())
                 .toList();
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        return WitnessEvidence.of(broken.values().iterator().next().witness());
     }
 
     @Override

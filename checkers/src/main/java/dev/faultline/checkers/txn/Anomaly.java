@@ -22,7 +22,7 @@ record Anomaly(String name, int size, Supplier<Counterexample> counterexample) {
             String text = sentence.get();
             List<Operation> operations =
                     Arrays.stream(involved).mapToObj(transactions::operation).toList();
-            return new Counterexample(new Shape("", text), List.of(text), operations, List.of());
+            return new Counterexample(new Shape("", text), List.of(text), operations, List.of(), 0, List.of());
         });
     }
 

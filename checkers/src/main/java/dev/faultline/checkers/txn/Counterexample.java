@@ -1,6 +1,7 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.verdict.TellsOrder.Arrow;
 import java.util.List;
 
@@ -11,8 +12,16 @@ import java.util.List;
  * @param sentences the explanation; for a cycle, one sentence per transaction and per edge
  * @param operations the transactions involved
  * @param arrows the edges of the cycle; empty if the anomaly is not a cycle
+ * @param length the number of edges
+ * @param edges the first edges, with the steps that cause them
  */
-record Counterexample(Shape shape, List<String> sentences, List<Operation> operations, List<Arrow> arrows) {
+record Counterexample(
+        Shape shape,
+        List<String> sentences,
+        List<Operation> operations,
+        List<Arrow> arrows,
+        int length,
+        List<Evidence.Dependency> edges) {
 
     Counterexample {
         sentences = List.copyOf(sentences);

@@ -1,6 +1,7 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.TellsOrder;
 import dev.faultline.checkers.verdict.Witness;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A counterexample to an isolation level. It explains one anomaly, usually the smallest, and counts the others. */
-final class IsolationWitness implements Witness, TellsOrder {
+final class IsolationWitness implements Witness, Evidence.Source, TellsOrder {
     private static final int CITED_MAX = 20;
 
     private final String level;
@@ -108,6 +109,16 @@ final class IsolationWitness implements Witness, TellsOrder {
     @Override
     public List<Arrow> arrows() {
         return told.arrows();
+    }
+
+    @Override
+    public List<Evidence> evidence() {
+        if (told.edges().isEmpty()) {
+            return List.of();
+        }
+        String common = told.shape().name().isEmpty() ? name : told.shape().name();
+        return List.of(
+                new Evidence.Cycle(common, told.shape().sentence(), level, meaning, told.length(), told.edges()));
     }
 
     @Override

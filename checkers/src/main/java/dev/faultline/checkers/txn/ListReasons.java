@@ -4,6 +4,7 @@ import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import static dev.faultline.checkers.txn.DependencyGraph.WW;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.Evidence.Reason;
 import dev.faultline.checkers.txn.Telling.Edge;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import java.util.Arrays;
@@ -13,10 +14,12 @@ import java.util.List;
 final class ListReasons implements Telling.Reasons {
     private final ListOrders lists;
     private final Transactions transactions;
+    private final StepWords words;
 
     ListReasons(ListOrders lists) {
         this.lists = lists;
         this.transactions = lists.transactions;
+        this.words = new StepWords(transactions, true);
     }
 
     /** Describes lists whose unobserved appends violate the level in every order. */
@@ -50,14 +53,18 @@ final class ListReasons implements Telling.Reasons {
     }
 
     @Override
-    public String why(Edge edge, String from, String to) {
+    public Reason why(Edge edge, String from, String to) {
         return switch (edge.kind()) {
             case WW -> appended(edge, from, to);
             case WR -> {
                 int read = edge.cause();
                 int last = transactions.element(transactions.thing(read), lists.foreign(read) - 1);
-                yield to + " read list " + list(read) + " with " + transactions.shown(last) + ", which " + from
-                        + " appended";
+                yield words.reason(
+                        edge,
+                        lists.appenderAt(read, lists.foreign(read) - 1),
+                        read,
+                        to + " read list " + list(read) + " with " + transactions.shown(last) + ", which " + from
+                                + " appended");
             }
             default -> missed(edge, from, to);
         };
@@ -67,7 +74,7 @@ final class ListReasons implements Telling.Reasons {
         return transactions.shownKey(transactions.key(step));
     }
 
-    private String appended(Edge edge, String from, String to) {
+    private Reason appended(Edge edge, String from, String to) {
         int append = edge.cause();
         if (append != Dependencies.NONE) {
             int before = lists.place(append) - 1;
@@ -75,9 +82,13 @@ final class ListReasons implements Telling.Reasons {
                 before--;
             }
             int element = transactions.thing(lists.version(transactions.key(append), before));
-            return "list " + list(append) + " has " + transactions.shown(element) + ", which " + from
-                    + " appended, before " + transactions.shown(transactions.thing(append)) + ", which " + to
-                    + " appended";
+            return words.reason(
+                    edge,
+                    lists.version(transactions.key(append), before),
+                    append,
+                    "list " + list(append) + " has " + transactions.shown(element) + ", which " + from
+                            + " appended, before " + transactions.shown(transactions.thing(append)) + ", which " + to
+                            + " appended");
         }
         for (int step = transactions.first(edge.to()); step < transactions.first(edge.to() + 1); step++) {
             int length = lists.length(transactions.key(step));
@@ -89,14 +100,22 @@ final class ListReasons implements Telling.Reasons {
             }
             if (length > 0 && lists.writer(transactions.key(step), length - 1) == edge.from()) {
                 int last = lists.version(transactions.key(step), length - 1);
-                return from + " appended " + transactions.shown(transactions.thing(last)) + " to list " + list(step)
-                        + ", and " + to + " appended an element that no read had observed yet";
+                return words.reason(
+                        edge,
+                        last,
+                        step,
+                        from + " appended " + transactions.shown(transactions.thing(last)) + " to list " + list(step)
+                                + ", and " + to + " appended an element that no read had observed yet");
             }
         }
-        return "both appended elements that no read observed, and no other order of those appends is valid";
+        return words.reason(
+                edge,
+                -1,
+                -1,
+                "both appended elements that no read observed, and no other order of those appends is valid");
     }
 
-    private String missed(Edge edge, String from, String to) {
+    private Reason missed(Edge edge, String from, String to) {
         int read = edge.cause();
         IntOpenHashSet seen = new IntOpenHashSet();
         for (int i = 0; i < lists.size(read); i++) {
@@ -106,10 +125,14 @@ final class ListReasons implements Telling.Reasons {
             if (transactions.kind(step) == Transactions.APPEND
                     && transactions.key(step) == transactions.key(read)
                     && !seen.contains(step)) {
-                return from + " read list " + list(read) + " without " + transactions.shown(transactions.thing(step))
-                        + ", which " + to + " appended";
+                return words.reason(
+                        edge,
+                        read,
+                        step,
+                        from + " read list " + list(read) + " without " + transactions.shown(transactions.thing(step))
+                                + ", which " + to + " appended");
             }
         }
-        return from + " read list " + list(read) + " without what " + to + " appended";
+        return words.reason(edge, read, -1, from + " read list " + list(read) + " without what " + to + " appended");
     }
 }

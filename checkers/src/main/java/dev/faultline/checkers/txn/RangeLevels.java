@@ -5,6 +5,8 @@ import static dev.faultline.checkers.txn.DependencyGraph.RW;
 import static dev.faultline.checkers.txn.DependencyGraph.WR;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Reason;
 import dev.faultline.checkers.txn.Isolation.Order;
 import dev.faultline.checkers.txn.Isolation.Rule;
 import dev.faultline.checkers.txn.RangeSteps.Insert;
@@ -75,7 +77,13 @@ final class RangeLevels implements Levels, Telling.Reasons {
             Shape shape = new Shape(
                     kind.isEmpty() ? "phantom" : "phantom " + kind,
                     example.shape().sentence());
-            return new Counterexample(shape, example.sentences(), example.operations(), example.arrows());
+            return new Counterexample(
+                    shape,
+                    example.sentences(),
+                    example.operations(),
+                    example.arrows(),
+                    example.length(),
+                    example.edges());
         });
     }
 
@@ -100,16 +108,24 @@ final class RangeLevels implements Levels, Telling.Reasons {
     }
 
     @Override
-    public String why(Edge edge, String from, String to) {
+    public Reason why(Edge edge, String from, String to) {
         boolean seen = edge.kind() == WR;
-        for (Step read : steps.of(seen ? edge.to() : edge.from())) {
-            for (Step write : steps.of(seen ? edge.from() : edge.to())) {
+        List<Step> reads = steps.of(seen ? edge.to() : edge.from());
+        List<Step> writes = steps.of(seen ? edge.from() : edge.to());
+        for (Step read : reads) {
+            for (Step write : writes) {
                 if (read instanceof Query query
                         && write instanceof Insert insert
                         && query.matches(insert.key(), insert.value())
                         && query.returned(insert.key()) == seen) {
-                    return (seen ? to : from) + "'s query " + query.predicate() + (seen ? " returned " : " missed ")
-                            + insert.row() + ", which " + (seen ? from : to) + " inserted";
+                    String sentence =
+                            (seen ? to : from) + "'s query " + query.predicate() + (seen ? " returned " : " missed ")
+                                    + insert.row() + ", which " + (seen ? from : to) + " inserted";
+                    var queried = new Evidence.MicroOperation(
+                            "query", query.predicate(), reads.indexOf(read) + 1, reads.size());
+                    var inserted = new Evidence.MicroOperation(
+                            "insert", insert.row(), writes.indexOf(write) + 1, writes.size());
+                    return seen ? new Reason(sentence, inserted, queried) : new Reason(sentence, queried, inserted);
                 }
             }
         }

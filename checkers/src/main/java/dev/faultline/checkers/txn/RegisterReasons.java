@@ -4,6 +4,7 @@ import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import static dev.faultline.checkers.txn.DependencyGraph.WW;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.Evidence.Reason;
 import dev.faultline.checkers.txn.Isolation.Order;
 import dev.faultline.checkers.txn.Isolation.Rule;
 import dev.faultline.checkers.txn.Telling.Edge;
@@ -73,35 +74,55 @@ final class RegisterReasons implements Telling.Reasons {
     }
 
     @Override
-    public String why(Edge edge, String from, String to) {
+    public Reason why(Edge edge, String from, String to) {
         int step = edge.cause();
+        StepWords words = new StepWords(transactions, false);
+        int earlier = lastWrite(edge.from(), step);
+        int later = lastWrite(edge.to(), step);
         String register = "register " + transactions.shownKey(transactions.key(step));
         String value = transactions.shown(transactions.thing(step));
         if (edge.kind() == WR) {
-            return to + " read " + register + " as " + value + ", which " + from + " had written";
+            return words.reason(
+                    edge,
+                    earlier,
+                    step,
+                    to + " read " + register + " as " + value + ", which " + from + " had written");
         }
         if (transactions.kind(step) == Transactions.WRITE) {
-            return "both wrote to " + register + " and "
-                    + assumed.why(edge.from(), step).orElse(to + " cannot have come first");
+            return words.reason(
+                    edge,
+                    earlier,
+                    later,
+                    "both wrote to " + register + " and "
+                            + assumed.why(edge.from(), step).orElse(to + " cannot have come first"));
         }
         int reader = registers.owner(step);
         if (reader == edge.from()) {
-            return from + " read " + register + " as " + value + ", and " + to + " replaced that by "
-                    + written(edge.to(), step);
+            return words.reason(
+                    edge,
+                    step,
+                    later,
+                    from + " read " + register + " as " + value + ", and " + to + " replaced that by "
+                            + transactions.shown(transactions.thing(later)));
         }
-        return from + " wrote " + written(edge.from(), step) + " to " + register + " and "
-                + Anomaly.who(transactions.operation(reader)) + ", which comes after " + from + ", read " + value
-                + ", which "
-                + to + " wrote";
+        return words.reason(
+                edge,
+                earlier,
+                later,
+                from + " wrote " + transactions.shown(transactions.thing(earlier)) + " to " + register + " and "
+                        + Anomaly.who(transactions.operation(reader)) + ", which comes after " + from + ", read "
+                        + value
+                        + ", which "
+                        + to + " wrote");
     }
 
-    /** What a transaction wrote last to the register of a step. */
-    private String written(int writer, int step) {
+    /** The last write of a transaction to the register of a step, or -1. */
+    private int lastWrite(int writer, int step) {
         for (int version = registers.firstVersions[writer]; version < registers.firstVersions[writer + 1]; version++) {
             if (registers.keys[version] == transactions.key(step)) {
-                return transactions.shown(transactions.thing(registers.versionSteps[version]));
+                return registers.versionSteps[version];
             }
         }
-        throw new IllegalArgumentException("writer: one that wrote to the register of the step");
+        return -1;
     }
 }

@@ -3,8 +3,10 @@ package dev.faultline.checkers.txn;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.Evidence;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the steps of a transaction, each together with its result. */
 final class StepWords {
@@ -37,6 +39,27 @@ final class StepWords {
                 + (operation.outcome() == Outcome.INFO ? ", of unknown outcome: " : ": ")
                 + String.join(", ", steps)
                 + (more > 0 ? " and " + more + " steps more" : "");
+    }
+
+    /** The reason for an edge that these steps of its two transactions cause. A step of neither is left out. */
+    Evidence.Reason reason(Telling.Edge edge, int source, int target, String sentence) {
+        return new Evidence.Reason(sentence, microOperation(edge.from(), source), microOperation(edge.to(), target));
+    }
+
+    private Evidence.@Nullable MicroOperation microOperation(int transaction, int step) {
+        int first = transactions.first(transaction);
+        int end = transactions.first(transaction + 1);
+        if (step < first || step >= end) {
+            return null;
+        }
+        boolean read = transactions.kind(step) == Transactions.READ;
+        String action =
+                lists ? (read ? "read list " : "append to list ") : (read ? "read register " : "write register ");
+        String value = read && lists
+                ? list(transactions, transactions.thing(step))
+                : transactions.shown(transactions.thing(step));
+        return new Evidence.MicroOperation(
+                action + transactions.shownKey(transactions.key(step)), value, step - first + 1, end - first);
     }
 
     private String step(int step) {

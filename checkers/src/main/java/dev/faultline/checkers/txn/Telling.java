@@ -9,6 +9,8 @@ import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import static dev.faultline.checkers.txn.DependencyGraph.WW;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Reason;
 import dev.faultline.checkers.verdict.TellsOrder.Arrow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,7 +60,7 @@ final class Telling {
          * @param from the display name of the source
          * @param to the display name of the target
          */
-        String why(Edge edge, String from, String to);
+        Reason why(Edge edge, String from, String to);
     }
 
     /** Creates a describer for cycles that violate the given level. */
@@ -100,11 +102,19 @@ final class Telling {
         names.entrySet().stream()
                 .limit(EDGES_MAX)
                 .forEach(named -> sentences.add(named.getValue() + " is " + words.apply(named.getKey())));
-        for (Edge edge : edges.subList(0, Math.min(EDGES_MAX, edges.size()))) {
+        List<Evidence.Dependency> dependencies = new ArrayList<>();
+        for (Edge edge : edges.subList(0, Math.min(Evidence.Cycle.EDGES_MAX, edges.size()))) {
             String from = names.getOrDefault(edge.from(), "?");
             String to = names.getOrDefault(edge.to(), "?");
-            sentences.add(from + " must come before " + to + ": " + why(edge, from, to));
+            Tie tie = tie(edge);
+            long operation = transactions.operation(edge.from()).invokedRank();
+            dependencies.add(new Evidence.Dependency(
+                    operation, from, to, tie.label(from, to), tie == Tie.MISSED, why(edge, from, to)));
         }
+        dependencies.stream()
+                .limit(EDGES_MAX)
+                .forEach(edge -> sentences.add(edge.from() + " must come before " + edge.to() + ": "
+                        + edge.reason().sentence()));
         if (edges.size() > EDGES_MAX) {
             sentences.add("and so on, through " + (edges.size() - EDGES_MAX) + " more, back to T1");
         }
@@ -116,7 +126,9 @@ final class Telling {
                         .limit(EDGES_MAX)
                         .map(edge ->
                                 arrow(edge, names.getOrDefault(edge.from(), "?"), names.getOrDefault(edge.to(), "?")))
-                        .toList());
+                        .toList(),
+                edges.size(),
+                dependencies);
     }
 
     private Shape.Link link(Edge edge) {
@@ -186,10 +198,10 @@ final class Telling {
         return kind == RW || kind == Updates.RW_OF_UPDATE;
     }
 
-    private String why(Edge edge, String from, String to) {
+    private Reason why(Edge edge, String from, String to) {
         return switch (edge.kind()) {
-            case PROCESS -> from + " had ended before " + to + " began, in the same process";
-            case REALTIME -> from + " had ended before " + to + " began";
+            case PROCESS -> new Reason(from + " had ended before " + to + " began, in the same process", null, null);
+            case REALTIME -> new Reason(from + " had ended before " + to + " began", null, null);
             default -> reasons.why(edge, from, to);
         };
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.violation.Witness;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -84,13 +83,7 @@ class ReportTest {
         assertThat(page.text("why"))
                 .contains("3 operations are enough to show the violation")
                 .contains("after step 2 completed. No order of the operations explains this result.")
-                .contains("Why this read is not a false alarm")
-                .contains("Steps 2 and 3 do not overlap")
-                .contains("talked to "
-                        + Witness.of(run, run.verdict().violations().get(0))
-                                .culprit()
-                                .node() + " only")
-                .contains("was proved to be active from", "See the proof.")
+                .contains("Why this is not a false alarm", "and the stale read do not overlap", "Its effect was proved")
                 .doesNotContain("0 of 600 datagrams");
         assertThat(page.text("faults")).contains("0 of 600 datagrams on the 12 cut links");
         assertThat(page.text("all")).containsPattern("timeout[0-9]+ fail, [0-9]+ info");

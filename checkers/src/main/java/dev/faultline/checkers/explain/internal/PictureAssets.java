@@ -26,12 +26,24 @@ public final class PictureAssets {
 
     /** The rules for pictures and their steps. */
     public static String style() {
-        return text(PictureAssets.class, DIRECTORY + "explanation.css");
+        return text(PictureAssets.class, DIRECTORY + "pictures.css");
     }
 
     /** The script that draws the pictures. */
     public static String script() {
-        return bundle(PictureAssets.class, DIRECTORY + "explanation.js");
+        return bundle(
+                PictureAssets.class,
+                Stream.of(
+                                "shapes.js",
+                                "axis.js",
+                                "rows.js",
+                                "backdrop.js",
+                                "marks.js",
+                                "lanes.js",
+                                "cycle.js",
+                                "pictures.js")
+                        .map(file -> DIRECTORY + file)
+                        .toArray(String[]::new));
     }
 
     /**

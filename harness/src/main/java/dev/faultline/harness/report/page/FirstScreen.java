@@ -11,7 +11,6 @@ import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.violation.ViolationBlock;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.TestRecord;
@@ -64,7 +63,7 @@ final class FirstScreen {
         html.leaf("p", Shown.cut(Prose.sentence(reason), 800), "class", "why strong");
         VerdictLines.leads(run.verdict())
                 .forEach(lead -> html.leaf("p", Shown.cut(Prose.sentence(lead), 600), "class", "why"));
-        if (!run.verdict().story().isEmpty() && !ViolationBlock.showsExplanation(run)) {
+        if (!run.verdict().story().isEmpty() && !run.invalid()) {
             String story = run.verdict().story().stream()
                     .filter(line -> !line.equals(run.verdict().clue()))
                     .map(Prose::sentence)

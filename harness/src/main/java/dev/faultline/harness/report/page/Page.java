@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.checkers.explain.internal.PictureAssets;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -20,7 +21,7 @@ import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.ViolatingCalls;
 import dev.faultline.harness.report.story.StoryBlock;
-import dev.faultline.harness.report.violation.ViolationBlock;
+import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.store.BackupFigures;
 import dev.faultline.harness.store.LoadFigures;
 import dev.faultline.harness.store.StoryRecord;
@@ -28,7 +29,6 @@ import dev.faultline.harness.store.VerdictRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The whole page: the summary, the counterexample, the timeline, the commands that reproduce the run, then details. Its order follows the verdict. */
 public final class Page {
@@ -41,7 +41,6 @@ public final class Page {
     private final CellCounts tally;
     private final List<FaultSpan> faults;
     private final List<Long> violations;
-    private final ViolationBlock violation;
 
     public static String render(RunData run) {
         return new Page(run).draw().toString();
@@ -54,14 +53,14 @@ public final class Page {
         this.tally = new CellCounts(run, axis);
         this.faults = FaultSpan.of(run, axis);
         this.violations = ViolatingCalls.times(run);
-        this.violation = new ViolationBlock(run, faults);
     }
 
     private Html draw() {
-        String script = PageHead.resource("report.js");
+        String script = PageHead.resource("report.js") + PictureAssets.script();
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
         String title = sign.name() + " · " + label() + " · seed " + run.test().seed();
-        PageHead.draw(html, title, PageHead.icon(sign), script, PageHead.resource("report.css"));
+        PageHead.draw(
+                html, title, PageHead.icon(sign), script, PageHead.resource("report.css") + PictureAssets.style());
         html.open("body").leaf("a", "Skip to the evidence", "class", "skip", "href", "#why");
         List<Block> blocks = blocks();
         bar(html, blocks);
@@ -70,7 +69,7 @@ public final class Page {
         html.leaf("footer", "Faultline generated this page from the run's stored files. It makes no network requests.")
                 .close();
         html.open("script", "type", "application/json", "id", "data")
-                .verbatim(data())
+                .verbatim(PageData.json(run, tally, faults))
                 .close();
         html.open("script").verbatim(script).close();
         return html.close().close();
@@ -154,7 +153,11 @@ public final class Page {
 
     private Block why() {
         return switch (sign) {
-            case INVALID -> new Block("why", "Counterexample", violation::draw);
+            case INVALID ->
+                new Block("why", "Counterexample", html -> {
+                    Why.of(run).draw(html.open("section", "id", "why"));
+                    html.close();
+                });
             case VALID -> new Block("why", "Checks", new CheckedBlock(run, faults)::draw);
             case UNKNOWN -> new Block("why", "Causes", new UnknownBlock(run)::draw);
         };
@@ -177,18 +180,5 @@ public final class Page {
         boolean lost =
                 run.faults().recovery() != null && run.faults().recovery().recoveredAt() == null;
         return lost || !run.faults().incidents().isEmpty() ? Optional.of(recovery) : Optional.empty();
-    }
-
-    /** The page is complete without this data, so a failure here affects only the interactive features. */
-    private String data() {
-        try {
-            return PageData.json(run, tally, faults, picture());
-        } catch (RuntimeException e) {
-            return PageData.json(run, tally, faults, null);
-        }
-    }
-
-    private ViolationBlock.@Nullable Picture picture() {
-        return sign == VerdictSign.INVALID && violation.isOfAnOrder() ? violation.picture() : null;
     }
 }

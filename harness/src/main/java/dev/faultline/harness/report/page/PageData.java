@@ -10,12 +10,8 @@ import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.MetricRows;
 import dev.faultline.harness.report.chart.RoleSpan;
 import dev.faultline.harness.report.chart.TimeAxis;
-import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.ViolatingCalls;
-import dev.faultline.harness.report.violation.KeyLanes;
-import dev.faultline.harness.report.violation.ViolationBlock;
-import dev.faultline.harness.report.violation.Witness;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,21 +21,16 @@ import org.jspecify.annotations.Nullable;
 
 /** What the script needs: the cells of the time axis for the readout, and the violated key's operations for the lanes. */
 final class PageData {
-    /** The character budget for all descriptions of operations. Each gets at least {@value #SHORT_WORDS}. */
-    private static final int MOST_WORDS = 150_000;
-
-    private static final int SHORT_WORDS = 32;
 
     private static final int MOST_ROLES = 300;
 
     private PageData() {}
 
-    static String json(
-            RunData run, CellCounts tally, List<FaultSpan> faults, ViolationBlock.@Nullable Picture picture) {
+    static String json(RunData run, CellCounts tally, List<FaultSpan> faults) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("end", tally.axis.cellsEnd() / 1e9);
         data.put("cell", tally.axis.cell() / 1e9);
-        data.put("violation", violation(run, picture));
+        data.put("violation", violation(run));
         data.put("cells", cells(tally));
         List<Object> bands = new ArrayList<>();
         faults.forEach(f -> bands.add(List.of(Shown.cut(f.title(), 60), f.from() / 1e9, f.to() / 1e9)));
@@ -48,9 +39,7 @@ final class PageData {
                 .subList(0, Math.min(MetricRows.MOST_NODES, run.nodes().size()));
         data.put("nodes", nodes.stream().map(n -> run.name(n, 20)).toList());
         data.put("roles", nodes.stream().map(n -> roles(run, n, tally.axis)).toList());
-        if (picture != null) {
-            data.put("key", key(run, picture.witness(), picture.lanes()));
-        }
+
         try {
             return forScriptBlock(JSON.writeValueAsString(data));
         } catch (JsonProcessingException e) {
@@ -59,10 +48,8 @@ final class PageData {
     }
 
     /** When the violation was complete, in seconds. */
-    private static @Nullable Double violation(RunData run, ViolationBlock.@Nullable Picture picture) {
-        if (picture != null) {
-            return picture.witness().at() / 1e9;
-        }
+    private static @Nullable Double violation(RunData run) {
+
         List<Long> violations = ViolatingCalls.times(run);
         return violations.isEmpty() ? null : Double.valueOf(violations.get(0) / 1e9);
     }
@@ -106,29 +93,5 @@ final class PageData {
     /** To the microsecond, which is below a pixel in any window that the script allows. */
     private static double seconds(long nanos) {
         return Math.round(nanos / 1e3) / 1e6;
-    }
-
-    private static Map<String, Object> key(RunData run, Witness witness, KeyLanes lanes) {
-        List<Object> ops = new ArrayList<>();
-        int words = Math.max(SHORT_WORDS, MOST_WORDS / Math.max(1, lanes.calls().size()));
-        for (Call call : lanes.calls()) {
-            long took = call.drawnUntil(run.timeoutNanos()) - call.invokedAt();
-            ops.add(List.of(
-                    lanes.lanes().indexOf(lanes.laneOf(call, run)),
-                    call.process(),
-                    call.label(),
-                    call.words().length() > words ? call.words().substring(0, words) + "…" : call.words(),
-                    call.outcome().ordinal(),
-                    call.reads() ? 0 : 1,
-                    call.index() == witness.culprit().index() ? 1 : 0,
-                    seconds(call.invokedAt()),
-                    seconds(took)));
-        }
-        Map<String, Object> key = new LinkedHashMap<>();
-        key.put("life", new double[] {lanes.lifeFrom() / 1e9, lanes.lifeTo(run.timeoutNanos()) / 1e9});
-        key.put("window", new double[] {lanes.from() / 1e9, (lanes.to() - lanes.from()) / 1e9});
-        key.put("nodes", lanes.lanes().stream().map(l -> run.name(l.node(), 20)).toList());
-        key.put("ops", ops);
-        return key;
     }
 }

@@ -1,9 +1,10 @@
 package dev.faultline.harness.run.judge;
 
 import dev.faultline.checkers.collections.ReplicaChecker;
+import dev.faultline.checkers.explain.internal.WitnessEvidence;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Verdict;
@@ -73,8 +74,12 @@ public record ReplicaVerdict(Witness witness, boolean persisted, Demand demand, 
                         + " final-reads=every for the set workload)");
             case LINEARIZABLE ->
                 persisted
-                        ? Verdict.invalid(Witness.of(
-                                difference(), witness.story(), witness.cited().toArray(Cited[]::new)))
+                        ? Verdict.invalid(new DescribedWitness(
+                                difference(),
+                                witness.story(),
+                                witness.cited(),
+                                witness.toData(),
+                                WitnessEvidence.of(witness)))
                         : Verdict.unknown(
                                 difference() + "; the two replicas were not both read again after --recovery-time");
         };

@@ -1,8 +1,10 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.checkers.explain.internal.WitnessEvidence;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
+import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Judgement;
 import dev.faultline.checkers.verdict.Losses;
@@ -105,7 +107,14 @@ public final class VerdictFiles {
             StoredRun run, Invalid invalid, VerdictRecords records, FaultsRecord faults, VerdictRecord plain) {
         History history = run.history();
         if (!(invalid.witness() instanceof LinearizabilityWitness witness)) {
-            return invalid.witness().cited().isEmpty() ? plain : records.told(invalid.witness(), lost(run));
+            if (invalid.witness().cited().isEmpty()) {
+                return plain;
+            }
+            Checker checker = run.workload().checker(run.options());
+            StoredEvidence.write(
+                    run.folder(),
+                    unlessFailing(() -> WitnessEvidence.of(invalid.witness(), checker, history), List.of()));
+            return records.told(invalid.witness(), lost(run));
         }
         History narrowed =
                 Narrowing.toProvedCuts(history, faults, run.workload().reads());

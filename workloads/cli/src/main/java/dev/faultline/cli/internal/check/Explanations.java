@@ -4,7 +4,7 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import dev.faultline.checkers.explain.Explanation;
 import dev.faultline.checkers.explain.ExplanationPage;
-import dev.faultline.checkers.explain.WitnessPage;
+import dev.faultline.checkers.explain.internal.Pictures;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.verdict.Witness;
@@ -63,9 +63,10 @@ final class Explanations {
         Explanation explanation = check.explain(checked);
         String name = name(checked.file());
         String page = explanation == null
-                ? WitnessPage.html(
+                ? Pictures.page(
                         checked.file().toString(),
                         witness,
+                        checked.history().operations(),
                         checked.history().operations().size())
                 : ExplanationPage.html(explanation, List.of());
         Path written = folder.resolve(name + ".html");

@@ -66,17 +66,23 @@ public final class AnalyzeCommand implements Callable<Integer> {
                     "RUN: " + folder.path() + " contains no run to check: test.json or history.edn is missing");
         }
         TestRecord test = Json.read(folder.test(), TestRecord.class);
-        ClassPathOption known = classPath.orOf(test.command());
-        SystemUnderTest system = Files.exists(folder.system())
-                ? RecordedSystem.of(test)
-                : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
-        Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
-        Options options = options(test, system, workload);
-        VerdictRecord verdict = TestExecutor.checkAgain(folder, system, workload, options);
+        Parts parts = Parts.of(folder, test, classPath.orOf(test.command()));
+        VerdictRecord verdict = TestExecutor.checkAgain(folder, parts.system(), parts.workload(), parts.options());
         folder.keptIn(test.system() + "-" + test.workload())
                 .ifPresent(kept -> Index.refresh(kept, Clock.system().wall()));
         Telling.verdict(new Console(System.out), folder, verdict);
         return ExitCode.of(verdict.verdict());
+    }
+
+    /** What it takes to check a stored run again. */
+    record Parts(SystemUnderTest system, Workload<?> workload, Options options) {
+        static Parts of(RunFolder folder, TestRecord test, ClassPathOption known) {
+            SystemUnderTest system = Files.exists(folder.system())
+                    ? RecordedSystem.of(test)
+                    : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
+            Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
+            return new Parts(system, workload, AnalyzeCommand.options(test, system, workload));
+        }
     }
 
     /** The stored options, and the system's defaults for options that did not exist yet when the run was stored. */

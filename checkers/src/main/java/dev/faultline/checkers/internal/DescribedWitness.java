@@ -1,4 +1,4 @@
-package dev.faultline.checkers.collections;
+package dev.faultline.checkers.internal;
 
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
@@ -8,12 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A witness whose text is computed in advance. */
-record Tale(String summary, List<String> story, List<Cited> cited, Map<String, Object> toData) implements Witness {
-    Tale {
+/** A witness whose text and evidence are computed in advance. */
+public record DescribedWitness(
+        String summary, List<String> story, List<Cited> cited, Map<String, Object> toData, List<Evidence> evidence)
+        implements Witness, Evidence.Source {
+    public DescribedWitness {
         story = List.copyOf(story);
         cited = List.copyOf(cited);
         toData = Collections.unmodifiableMap(new LinkedHashMap<>(toData));
+    }
+
+    public DescribedWitness(String summary, List<String> story, List<Cited> cited, Map<String, Object> toData) {
+        this(summary, story, cited, toData, List.of());
     }
 
     @Override

@@ -1,17 +1,19 @@
-package dev.faultline.checkers.explain;
+package dev.faultline.checkers.explain.internal;
 
+import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON of plain values: null, booleans, whole numbers, strings, collections and string-keyed maps. Safe inside a script element. */
-final class Json {
+/** JSON of plain values: null, booleans, whole numbers, strings, enums, records, collections and string-keyed maps. Safe inside a script element. */
+public final class Json {
     private static final String HEX = "0123456789abcdef";
 
     private Json() {}
 
-    static String print(@Nullable Object value) {
+    public static String print(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         print(value, out);
         return out.toString();
@@ -22,6 +24,10 @@ final class Json {
             out.append(value);
         } else if (value instanceof String text) {
             string(text, out);
+        } else if (value instanceof Enum<?> constant) {
+            string(constant.name(), out);
+        } else if (value instanceof Record record) {
+            print(components(record), out);
         } else if (value instanceof Collection<?> elements) {
             out.append('[');
             for (Iterator<?> i = elements.iterator(); i.hasNext(); ) {
@@ -43,6 +49,18 @@ final class Json {
             throw new IllegalArgumentException(
                     "no plain value: " + value.getClass().getName());
         }
+    }
+
+    private static Map<String, @Nullable Object> components(Record record) {
+        Map<String, @Nullable Object> components = new LinkedHashMap<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                components.put(component.getName(), component.getAccessor().invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException("cannot read " + component, e);
+            }
+        }
+        return components;
     }
 
     /** Escapes all but printable ASCII, and also the characters that could open or close an HTML element. */

@@ -1,0 +1,140 @@
+package dev.faultline.checkers.explain.internal;
+
+import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.Picture.Step;
+import dev.faultline.checkers.explain.internal.Picture.View;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Collects the marks and steps of a picture that has a time axis and a row for each node. */
+public final class LaneBuilder {
+    /** In a larger system, only the nodes that take part get a row. */
+    private static final int IDLE_ROWS_MAX = 7;
+
+    private static final int POINTS_MAX = 600;
+    private static final int FAULT_STEPS_MAX = 2;
+    private static final int PERIODS_MAX = 100;
+
+    private final Scene scene;
+    private final List<Mark> marks = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
+    private final Map<Look, String> legend = new LinkedHashMap<>();
+
+    /** What {@code lanes.js} draws. */
+    record Lanes(
+            boolean toScale,
+            boolean timed,
+            List<Scene.Node> rows,
+            List<Scene.Fault> faults,
+            List<Mark> marks,
+            Map<Look, String> legend) {}
+
+    public LaneBuilder(Scene scene) {
+        this.scene = scene;
+    }
+
+    public void add(Mark mark) {
+        marks.add(mark);
+    }
+
+    /** Adds marks of one look with an entry in the legend. Of too many it takes an even sample, and says so. */
+    public <T> void points(String meaning, List<T> all, Function<T, Mark> mark) {
+        int stride = (all.size() + POINTS_MAX - 1) / POINTS_MAX;
+        for (int i = 0; i < all.size(); i += stride) {
+            Mark point = mark.apply(all.get(i));
+            marks.add(point);
+            legend.put(point.look(), meaning + (stride > 1 ? " (1 in " + stride + " drawn)" : ""));
+        }
+    }
+
+    public void step(String title, String detail, Mark mark) {
+        steps.add(new Step(title, detail, mark));
+    }
+
+    /** Inserts a step among the others by its time. */
+    private void insert(String title, String detail, Mark mark) {
+        int place = (int) steps.stream()
+                .takeWhile(step -> step.mark().from() < mark.from())
+                .count();
+        steps.add(place, new Step(title, detail, mark));
+    }
+
+    /** Inserts steps for the last of these faults. A fault without a proof gets only its band. */
+    public void faultSteps(List<Scene.Fault> faults) {
+        List<Scene.Fault> proved = faults.stream().filter(Scene.Fault::proved).toList();
+        for (Scene.Fault fault : proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
+            String detail = PictureText.capital(scene.period(fault.from(), fault.to())) + ". Its effect was proved.";
+            insert(fault.action(), detail, new Mark(Look.FAULT, "", fault.from(), fault.to(), fault.label()));
+        }
+    }
+
+    /** Inserts a step for the first node that was seen to become the leader in this period. */
+    void electionStep(long from, long to) {
+        scene.nodes().stream()
+                .flatMap(node -> node.roles().stream()
+                        .filter(role -> role.elected() && role.from() > from && role.from() <= to)
+                        .map(role -> Map.entry(node.name(), role)))
+                .min(Comparator.comparingLong(entry -> entry.getValue().from()))
+                .ifPresent(entry -> electionStep(entry.getKey(), entry.getValue()));
+    }
+
+    private void electionStep(String node, Scene.Role role) {
+        String when = role.earliest() < role.from()
+                ? "Between " + scene.at(role.earliest()) + " and " + scene.at(role.from()) + ": roles were polled."
+                : "At " + scene.at(role.from()) + ", as it reported.";
+        insert(
+                node + " became the " + role.text(),
+                when,
+                new Mark(Look.PIN, node, role.from(), role.from(), node + " takes over"));
+    }
+
+    public List<Step> steps() {
+        return List.copyOf(steps);
+    }
+
+    /** A view of all steps in which each event has room, however close the next one is. */
+    View inOrder(String caption) {
+        long from = steps.stream().mapToLong(step -> step.mark().from()).min().orElse(0);
+        long to = steps.stream()
+                .map(Step::mark)
+                .filter(mark -> mark.look() != Look.FAULT)
+                .mapToLong(Mark::to)
+                .max()
+                .orElse(0);
+        return new View(caption, "time is not to scale", from, to, lanes(false, from, to));
+    }
+
+    public View toScale(String caption, long from, long to) {
+        return new View(caption, scene.period(from, to), from, to, lanes(true, from, to));
+    }
+
+    private Lanes lanes(boolean toScale, long from, long to) {
+        List<Scene.Fault> faults =
+                scene.faultsDuring(from, to).stream().limit(PERIODS_MAX).toList();
+        Set<String> used = new LinkedHashSet<>();
+        steps.forEach(step -> used.add(step.mark().row()));
+        marks.forEach(mark -> used.add(mark.row()));
+        used.remove("");
+        List<Scene.Node> rows = new ArrayList<>();
+        for (Scene.Node node : scene.nodes()) {
+            if (used.remove(node.name())
+                    || scene.nodes().size() <= IDLE_ROWS_MAX
+                    || faults.stream().anyMatch(fault -> fault.targets().contains(node.name()))) {
+                rows.add(new Scene.Node(
+                        node.name(),
+                        node.roles().stream()
+                                .filter(role -> role.earliest() <= to && role.to() >= from)
+                                .limit(PERIODS_MAX)
+                                .toList()));
+            }
+        }
+        used.forEach(name -> rows.add(new Scene.Node(name, List.of())));
+        return new Lanes(toScale, scene.timed(), rows, faults, List.copyOf(marks), new LinkedHashMap<>(legend));
+    }
+}

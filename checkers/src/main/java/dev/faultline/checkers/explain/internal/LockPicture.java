@@ -1,0 +1,71 @@
+package dev.faultline.checkers.explain.internal;
+
+import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.internal.Evidence;
+import java.util.List;
+
+/** Shows two clients that acted as the holder of one lock, each in its own row. */
+final class LockPicture {
+    private LockPicture() {}
+
+    static Picture of(Scene scene, Evidence.Overlap overlap) {
+        PictureOperation first = scene.get(overlap.older().acquired());
+        PictureOperation late = scene.get(overlap.older().used());
+        PictureOperation second = scene.get(overlap.newer().acquired());
+        PictureOperation used = scene.get(overlap.newer().used());
+        String oldToken = "token " + overlap.older().token();
+        String newToken = "token " + overlap.newer().token();
+        LaneBuilder lanes = new LaneBuilder(new Scene(List.of(), List.of(), scene.faults(), scene.timed()));
+
+        lanes.step(
+                "Process " + first.process() + " got the lock",
+                "At " + scene.at(first.to()) + ", with " + oldToken + ".",
+                bar(Look.BAR, first));
+        long silence = overlap.silentTo() - overlap.silentFrom();
+        if (scene.timed() && silence > overlap.leaseNanos()) {
+            Mark pause = new Mark(
+                    Look.OPEN,
+                    row(first),
+                    overlap.silentFrom(),
+                    overlap.silentTo(),
+                    "silent for " + scene.duration(silence));
+            lanes.step(
+                    "It did nothing for " + scene.duration(silence),
+                    "That is longer than its lease of " + scene.duration(overlap.leaseNanos()) + ".",
+                    pause);
+        }
+        lanes.step(
+                "Process " + second.process() + " got the same lock",
+                "At " + scene.at(second.to()) + ", with the newer " + newToken + ".",
+                bar(Look.BAR, second));
+        if (used.id() != second.id()) {
+            lanes.add(bar(Look.BAR, used));
+        }
+        lanes.step(
+                "A " + late.function() + " with the old " + oldToken + " still succeeded",
+                scene.origin(late),
+                bar(Look.WRONG, late));
+        lanes.faultSteps(scene.faultsDuring(first.to(), late.to()));
+        lanes.add(new Mark(Look.HELD, row(first), first.to(), late.to(), "acts as the holder, " + oldToken));
+        lanes.add(new Mark(Look.HELD, row(second), second.from(), Math.max(second.to(), used.to()), newToken));
+        lanes.add(new Mark(Look.FORBIDDEN, "", second.to(), late.to(), oldToken + " is out of date"));
+        String lock = "lock " + PictureText.cut(overlap.lock(), 40);
+        String headline = "Two clients held " + lock + ": a " + late.function() + " by " + row(late)
+                + " succeeded after " + row(second) + " had got the lock.";
+        return new Picture(
+                "two lock holders",
+                headline,
+                List.of(lanes.inOrder("The holders of " + lock)),
+                lanes.steps(),
+                List.of(),
+                List.of());
+    }
+
+    private static Mark bar(Look look, PictureOperation op) {
+        return new Mark(look, row(op), op.from(), op.to(), op.function(), op.id());
+    }
+
+    private static String row(PictureOperation op) {
+        return "process " + op.process();
+    }
+}

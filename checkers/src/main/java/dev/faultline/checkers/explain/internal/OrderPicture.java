@@ -1,0 +1,180 @@
+package dev.faultline.checkers.explain.internal;
+
+import static dev.faultline.checkers.explain.internal.PictureText.capital;
+import static dev.faultline.checkers.explain.internal.PictureText.count;
+
+import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.Picture.Fold;
+import dev.faultline.checkers.history.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the operations that are not linearizable together. It calls a read stale only if they prove that. */
+public final class OrderPicture {
+    private static final int STEPS_MAX = 9;
+    private static final int CONTEXT_MAX = 300;
+    private static final Pattern PAIR = Pattern.compile("\\[(\\S+) (\\S+)]");
+
+    private final Scene scene;
+    private final String subject;
+    private final PictureOperation misfit;
+    private final String value;
+
+    /** The other operations on the key that may have taken effect before the misfit ended. */
+    private final List<PictureOperation> earlier;
+
+    /** Whether the misfit is a read, and the value that each operation writes is known. */
+    private final boolean readsRegister;
+
+    private final List<PictureOperation> writers;
+
+    /**
+     * @param scene has only the operations on the key
+     * @param key null if the history has one object
+     * @param misfit the invocation of the first non-linearizable operation
+     */
+    public OrderPicture(Scene scene, @Nullable String key, long misfit) {
+        this.scene = scene;
+        this.misfit = scene.get(misfit);
+        subject = key == null ? "" : " for key " + PictureText.cut(key, 40);
+        String result = this.misfit.value().get();
+        value = PictureText.cut(result, 40);
+        earlier = scene.operations().stream()
+                .filter(op -> op.id() != misfit && op.id() < this.misfit.completion() && op.outcome() != Outcome.FAIL)
+                .toList();
+        readsRegister = isRead(this.misfit) && earlier.stream().allMatch(op -> valueAfter(op) != null);
+        writers = earlier.stream()
+                .filter(op -> !isRead(op) && result.equals(valueAfter(op)))
+                .toList();
+    }
+
+    /**
+     * @param core the invocations of the counterexample; empty if only its misfit was stored
+     * @param deadEnd why the misfit cannot follow the longest valid order; may be empty
+     * @param assurances further reasons to trust the result
+     */
+    public Picture of(List<Long> core, String deadEnd, List<String> assurances) {
+        List<PictureOperation> others = core.stream()
+                .filter(id -> id != misfit.id())
+                .sorted()
+                .map(scene::get)
+                .toList();
+        Optional<PictureOperation> newer = replacement(core.isEmpty() ? earlier : others);
+        LaneBuilder lanes = new LaneBuilder(scene);
+        String headline = newer.isPresent() ? stale(lanes, newer.get()) : impossible(lanes, others, deadEnd);
+        String caption = others.size() < STEPS_MAX || newer.isPresent()
+                ? "Operations"
+                : "The last " + STEPS_MAX + " of " + count(others.size() + 1) + " operations";
+        long began = lanes.steps().get(0).mark().from();
+        lanes.faultSteps(scene.faultsDuring(newer.map(PictureOperation::from).orElse(misfit.from()), misfit.to()));
+        Picture.View steps = lanes.inOrder(caption + subject + " that no order explains");
+
+        long margin = (misfit.to() - began) / 8 + 1;
+        List<PictureOperation> around = scene.operations().stream()
+                .filter(op -> op.to() >= began - margin && op.from() <= misfit.to())
+                .toList();
+        List<PictureOperation> drawn = around.subList(Math.max(0, around.size() - CONTEXT_MAX), around.size());
+        drawn.forEach(op -> lanes.add(op.mark(Look.CONTEXT)));
+        String all = drawn.size() < around.size() ? "The last " + CONTEXT_MAX + " operations" : "All operations";
+        Picture.View context = lanes.toScale(all + subject, Math.max(0, began - margin), misfit.to() + margin);
+        Fold trust = Fold.of(
+                "Why this is not a false alarm",
+                Stream.concat(ruledOut(newer), assurances.stream()).toList());
+        String label = newer.isPresent() ? "stale read" : "impossible " + PictureText.cut(misfit.function(), 20);
+        return new Picture(label, headline, List.of(steps, context), lanes.steps(), List.of(), List.of(trust));
+    }
+
+    /** An operation that shows another value, after every write of the misfit's value and before the misfit. */
+    private Optional<PictureOperation> replacement(List<PictureOperation> candidates) {
+        if (!readsRegister || (writers.isEmpty() && !value.equals("nil"))) {
+            return Optional.empty();
+        }
+        long written =
+                writers.stream().mapToLong(PictureOperation::completion).max().orElse(-1);
+        return candidates.stream()
+                .filter(op -> op.id() > written
+                        && op.precedes(misfit)
+                        && !misfit.value().get().equals(valueAfter(op)))
+                .min(Comparator.comparing(OrderPicture::isRead).thenComparingLong(PictureOperation::completion));
+    }
+
+    private String stale(LaneBuilder lanes, PictureOperation newer) {
+        long since = newer.from();
+        if (!writers.isEmpty()) {
+            PictureOperation writer = writers.get(writers.size() - 1);
+            lanes.step(capital(writer.text()) + " succeeded", scene.origin(writer), writer.bar(false));
+            since = writer.from();
+        }
+        String next = PictureText.cut(String.valueOf(valueAfter(newer)), 40);
+        String gap = scene.duration(misfit.from() - newer.to());
+        lanes.step(
+                isRead(newer)
+                        ? "A read returned the newer value " + next
+                        : capital(newer.text()) + " replaced " + value,
+                scene.origin(newer),
+                newer.bar(false));
+        lanes.step(
+                "A later read still returned " + value,
+                capital(misfit.who()) + " sent it " + gap + " after that.",
+                misfit.bar(true));
+        lanes.add(new Mark(Look.ALLOWED, "", since, newer.to(), "the value may be " + value));
+        lanes.add(new Mark(Look.FORBIDDEN, "", newer.to(), misfit.to(), "no later read may return " + value));
+        lanes.add(new Mark(Look.GAP, misfit.row(), newer.to(), misfit.from(), gap + " later", misfit.id()));
+        return "A read was stale: " + misfit.row() + (misfit.node().isEmpty() ? " got " : " returned ") + value
+                + subject + ", " + gap
+                + (isRead(newer)
+                        ? " after a read of the newer " + next + "."
+                        : " after a write of " + next + " had replaced it.");
+    }
+
+    private String impossible(LaneBuilder lanes, List<PictureOperation> others, String deadEnd) {
+        for (PictureOperation op : others.subList(Math.max(0, others.size() - STEPS_MAX + 1), others.size())) {
+            lanes.step(capital(op.text()), scene.origin(op), op.bar(false));
+        }
+        String reason =
+                deadEnd.isBlank() ? "" : " After the longest valid order: " + PictureText.cut(deadEnd, 200) + ".";
+        lanes.step(capital(misfit.text()) + " is impossible", scene.origin(misfit) + reason, misfit.bar(true));
+        return "The history" + subject + " is not linearizable: no order explains " + misfit.text() + " by "
+                + misfit.who() + ".";
+    }
+
+    private Stream<String> ruledOut(Optional<PictureOperation> newer) {
+        List<String> points = new ArrayList<>();
+        newer.ifPresent(op -> points.add(capital(op.text()) + " and the stale read do not overlap: "
+                + scene.duration(misfit.from() - op.to()) + " lay between them."));
+        long open = earlier.stream().filter(op -> !op.isOk() && !isRead(op)).count();
+        points.add(
+                open == 0
+                        ? "No earlier change had an unknown outcome."
+                        : count(open, "earlier change")
+                                + " had an unknown outcome. The checker allowed for both outcomes.");
+        if (readsRegister) {
+            points.add(
+                    writers.size() > 1
+                            ? count(writers.size()) + " operations may have written " + value
+                                    + ", and the checker tried each as its source."
+                            : (writers.isEmpty() ? "No" : "Only one") + " operation can have written " + value
+                                    + " by then.");
+        }
+        return points.stream();
+    }
+
+    private static boolean isRead(PictureOperation op) {
+        return op.function().equals("read");
+    }
+
+    /** A register's value after the operation; null if it is no operation of a register. */
+    private static @Nullable String valueAfter(PictureOperation op) {
+        if (op.function().equals("cas")) {
+            Matcher pair = PAIR.matcher(op.value().get());
+            return pair.matches() ? pair.group(2) : null;
+        }
+        return isRead(op) || op.function().equals("write") ? op.value().get() : null;
+    }
+}

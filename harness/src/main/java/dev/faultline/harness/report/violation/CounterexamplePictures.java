@@ -1,0 +1,97 @@
+package dev.faultline.harness.report.violation;
+
+import dev.faultline.checkers.explain.internal.CitedPicture;
+import dev.faultline.checkers.explain.internal.OrderPicture;
+import dev.faultline.checkers.explain.internal.Picture;
+import dev.faultline.checkers.explain.internal.Picture.Fold;
+import dev.faultline.checkers.explain.internal.Picture.Line;
+import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.Evidence.Citation;
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.Call;
+import dev.faultline.harness.report.stored.CitedRequest;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Builds the pictures of the counterexamples in a verdict, and adds what the run knows about their requests. */
+record CounterexamplePictures(RunData run, RunScene scenes) {
+    private static final int ORDER_MAX = 10;
+    private static final int LOG_LINES_MAX = 2;
+
+    List<Picture> ofCited(Violation violation, List<Evidence> evidence) {
+        Scene scene = scenes.whole();
+        List<Citation> cited = violation.cited().stream()
+                .map(one -> new Citation(one.invocation(), one.role(), one.culprit()))
+                .toList();
+        List<Picture> pictures = new ArrayList<>(Pictures.of(scene, evidence, violation.sentence(), cited));
+        pictures.set(0, pictures.get(0).with(List.of(CitedPicture.list(scene, cited, requests()))));
+        return pictures;
+    }
+
+    /** A key that is not linearizable. */
+    Picture ofOrder(Violation violation) {
+        List<Call> calls = run.calls().ofKey(violation.key());
+        Scene scene = scenes.ofOneKey(calls);
+        long misfit = calls.stream()
+                .filter(call -> call.completion() == violation.culprit() || call.index() == violation.culprit())
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalStateException("the history has no operation with index " + violation.culprit()))
+                .index();
+        List<Line> order = new ArrayList<>();
+        violation.order().stream()
+                .skip(Math.max(0, violation.order().size() - ORDER_MAX))
+                .forEach(step -> order.add(
+                        scene.line(step.invocation(), "Value after it: " + Shown.value(step.value()), false)));
+        if (!order.isEmpty()) {
+            order.add(scene.line(misfit, violation.deadEnd(), true));
+        }
+        List<Citation> core = violation.core().stream()
+                .map(id -> new Citation(id, id == misfit ? "impossible" : "contradicts it", id == misfit))
+                .toList();
+        List<String> assurances = new ArrayList<>(List.of("All times come from one clock, Faultline’s."));
+        int keys = run.calls().keys().size();
+        int others = keys - run.verdict().violations().size();
+        if (others > 0) {
+            assurances.add(
+                    "The same checker found no violation on the other " + Figures.ratio(others, keys) + " keys.");
+        }
+        return new OrderPicture(scene, violation.key() == null ? null : Call.bare(violation.key()), misfit)
+                .of(violation.core(), violation.deadEnd(), assurances)
+                .with(List.of(
+                        CitedPicture.list(scene, core, requests()),
+                        new Fold("The end of the longest valid order", order)));
+    }
+
+    /** What a reader needs to follow each cited request: its wall-clock time, its identifiers and its log lines. */
+    private Map<Long, String> requests() {
+        Map<Long, String> details = new HashMap<>();
+        for (CitedRequest request : run.excerpt().requests()) {
+            String logged = request.lines().stream()
+                    .limit(LOG_LINES_MAX)
+                    .map(line -> field(
+                            scenes.name(line.source()) + ":",
+                            line.text().lines().findFirst().orElse("")))
+                    .collect(Collectors.joining());
+            details.put(
+                    request.call().index(),
+                    field("sent", run.wallText(request.call().invokedAt()))
+                            + field("{id}", request.sent().id())
+                            + field("traceparent", request.sent().traceparent())
+                            + logged);
+        }
+        return details;
+    }
+
+    private static String field(String name, String value) {
+        return value.isEmpty() ? "" : "\n" + name + " " + Shown.cut(value, 300);
+    }
+}

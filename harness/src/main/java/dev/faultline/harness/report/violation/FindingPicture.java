@@ -1,0 +1,84 @@
+package dev.faultline.harness.report.violation;
+
+import dev.faultline.checkers.explain.internal.LaneBuilder;
+import dev.faultline.checkers.explain.internal.Mark;
+import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.Picture;
+import dev.faultline.checkers.explain.internal.Picture.Line;
+import dev.faultline.checkers.explain.internal.PictureOperation;
+import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.sanity.LogPatterns;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.LogLine;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.FailedStarts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Shows a violation that cites no operation, over the requests and faults of the whole run. */
+record FindingPicture(RunData run, Scene scene) {
+    private static final int QUOTES_MAX = 10;
+
+    /** A node that cannot start, with the log of its last attempt. */
+    Picture of(FailedStarts.Failure failure) {
+        String node = run.name(failure.node(), 40);
+        String error = Objects.requireNonNullElse(failure.firstError(), "").strip();
+        Optional<Scene.Fault> fault = scene.faults().stream()
+                .filter(one -> one.targets().contains(node))
+                .reduce((earlier, later) -> later);
+        long since = run.faults().faults().stream()
+                .filter(one -> one.targets().contains(failure.node()))
+                .mapToLong(one -> Objects.requireNonNullElse(one.healStart(), one.injectStart()))
+                .max()
+                .orElse(0);
+        LaneBuilder lanes = new LaneBuilder(scene);
+        lanes.step(
+                node + " did not start again",
+                Pictures.headline(failure.how())
+                        + (error.isEmpty() ? "" : "\nIts first error: " + Shown.cut(error, 300)),
+                new Mark(Look.WRONG, node, since, run.end(), "cannot start"));
+        lanes.faultSteps(fault.stream().toList());
+        List<Line> log = new ArrayList<>();
+        if (!error.isEmpty()) {
+            log.add(new Line("first error", error, true, -1));
+        }
+        log.add(new Line("log of " + node, "", false, -1));
+        failure.log().forEach(line -> log.add(Line.of(line)));
+        String headline = node + " cannot start after " + run.names().in(failure.after())
+                + (error.isEmpty() ? "." : ": " + Shown.cut(error, 120));
+        return picture(node + " cannot start", headline, lanes, log);
+    }
+
+    /** Any other finding, such as a missed objective, with the log lines that it quotes. */
+    Picture of(VerdictRecord.Found found) {
+        List<LogLine> quoted = run.excerpt().lines().stream()
+                .filter(line -> line.is(LogLine.Mark.QUOTED) && found.details().containsKey(LogPatterns.MESSAGES))
+                .limit(QUOTES_MAX)
+                .toList();
+        Mark mark = quoted.stream()
+                .filter(line -> line.at() >= 0)
+                .findFirst()
+                .map(line -> new Mark(Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
+                .orElse(new Mark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
+        LaneBuilder lanes = new LaneBuilder(scene);
+        lanes.faultSteps(scene.faultsDuring(0, mark.to()));
+        lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);
+        List<Line> log = quoted.stream()
+                .map(line -> new Line(run.name(line.source(), 40), line.text(), true, -1))
+                .toList();
+        return picture(Shown.cut(found.checker(), 40), Pictures.headline(found.sentence()), lanes, log);
+    }
+
+    private Picture picture(String label, String headline, LaneBuilder lanes, List<Line> log) {
+        lanes.points(
+                "succeeded",
+                scene.operations().stream().filter(PictureOperation::isOk).toList(),
+                op -> op.mark(Look.DOT));
+        Picture.View view = lanes.toScale("Requests and faults", 0, run.end());
+        return new Picture(label, headline, List.of(view), lanes.steps(), log, List.of());
+    }
+}
