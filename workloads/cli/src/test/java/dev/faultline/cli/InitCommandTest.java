@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.faultline.cli.internal.console.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
@@ -34,8 +35,8 @@ class InitCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd, 3, register --faults partition", "minio, 1, probe --faults kill"})
-    void a_guessed_client_is_checked_before_a_run_that_is_accepted(String image, int nodes, String options)
+    @CsvSource({"etcd, 3, register", "minio, 1, probe"})
+    void a_guessed_client_is_checked_before_a_run_that_is_accepted(String image, int nodes, String workload)
             throws Exception {
         Path file = Files.writeString(
                 folder.resolve("compose.yaml"),
@@ -45,9 +46,100 @@ class InitCommandTest {
 
         String next = ended.out().get(ended.out().size() - 1);
         String check = "next: ./faultline init --check " + file + " to try the guesses; if it passes, ./faultline ";
-        assertThat(next).startsWith(check + "run --system " + file + " --workload " + options);
-        String[] words = (next.replace(check, "") + " --dry-run").split(" ", -1);
-        assertThat(Terminal.run(words).code()).isZero();
+        assertThat(next).isEqualTo(check + "run " + file);
+        assertThat(dryRun(file))
+                .containsSubsequence("survives-crashes", workload, "kill", "survives-stalls", workload, "pause");
+    }
+
+    private String dryRun(Path file) {
+        Terminal.Ended ended = Terminal.run("run", file.toString(), "--dry-run", "--results=" + folder);
+        assertThat(ended.code()).as("%s", ended).isZero();
+        return String.join("\n", ended.out());
+    }
+
+    private Path initialized(String name, String text) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), text);
+        Terminal.Ended ended = Terminal.run("init", file.toString());
+        assertThat(ended.code()).as("%s", ended).isZero();
+        return file;
+    }
+
+    @Test
+    void the_tests_spare_a_collector_and_check_data_with_the_client_from_the_comment() throws IOException {
+        Path file = initialized("compose.yaml", """
+            services:
+              agent: {image: acme/agent, ports: ["4318:4318"], environment: {TARGET: "shop:3000"}, depends_on: [shop]}
+              shop:
+                image: acme/shop
+                ports: ["3000:3000"]
+                environment: {OTEL_EXPORTER_OTLP_ENDPOINT: "http://agent:4318", DB: "db:5432"}
+              db: {image: postgres}
+            """);
+        assertThat(file).content().contains("entry: shop", "calls: [db]", "[kill@shop, kill@db]");
+
+        Files.writeString(
+                file, Files.readString(file).replaceFirst("\n  client: .*", "").replace("#   ", ""));
+
+        assertThat(dryRun(file)).containsSubsequence("survives-crashes", " · set · ", "survives-stalls", " · set · ");
+    }
+
+    @Test
+    void one_image_with_different_variables_is_not_one_cluster() throws IOException {
+        assertThat(initialized("compose.yaml", """
+            x-env: &env {PRICES: "http://prices:3000", STOCK: "http://stock:3000"}
+            services:
+              web: {image: acme/shop, ports: ["3000:3000"], environment: *env}
+              prices: {image: acme/shop, environment: {<<: *env, RUN_PRICES: "1"}}
+              stock: {image: acme/shop, environment: {<<: *env, RUN_STOCK: "1"}}
+            """))
+                .content()
+                .contains("nodes: [prices]", "nodes: [stock]")
+                .doesNotContain("majority");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "door: {image: a/door, ports: ['80:80']}, seats: {image: a/seats}, seats-db: {image: mongo}, fares-db: {image: mongo}",
+                "seats: {image: a/seats, ports: ['80:80']}, etcd: {image: etcd, scale: 3}"
+            })
+    void nothing_is_written_if_most_services_or_all_published_ones_would_be_left_out(String services)
+            throws IOException {
+        String text = "services: {" + services + "}";
+        Path file = Files.writeString(folder.resolve("compose.yaml"), text);
+
+        Terminal.Ended ended = Terminal.run("init", file.toString());
+
+        assertThat(ended.code()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+        assertThat(ended.err()).singleElement(STRING).contains("seats", "--observe");
+        assertThat(file).hasContent(text);
+    }
+
+    @Test
+    void manifests_get_tests_too_and_a_target_port_of_zero_is_the_port() throws IOException {
+        initialized("cache.yaml", """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: cache}
+            spec:
+              selector: {matchLabels: {app: cache}}
+              template: {metadata: {labels: {app: cache}}, spec: {containers: [{name: cache, image: redis}]}}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: cache}
+            spec: {selector: {app: cache}, ports: [{port: 6379, targetPort: 0}]}
+            """);
+
+        assertThat(dryRun(folder.resolve("faultline.yaml")))
+                .containsSubsequence("survives-crashes", "pod-delete", "survives-stalls");
+    }
+
+    @Test
+    void the_example_has_tests() {
+        Path file = folder.resolve("compose.yaml");
+        assertThat(Terminal.run("init", file.toString()).out()).endsWith("next: ./faultline run " + file);
+        assertThat(dryRun(file)).contains("test 2 of 2");
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.internal.init.Draft;
+import dev.faultline.compose.internal.init.UnclearStackException;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.YamlFile;
@@ -45,7 +46,8 @@ public final class Section {
      *
      * @param name the name of the file in error messages
      * @return the text that was added
-     * @throws IllegalArgumentException with a one-line message if the file cannot be read or already has the section
+     * @throws IllegalArgumentException with a one-line message if the file cannot be read, already has the section, or
+     *     shows too little of how its services belong together
      */
     public static String addTo(Path path, String name, Map<String, String> environment) {
         String added = draft(path, name, environment, section -> {
@@ -58,7 +60,12 @@ public final class Section {
     /** Removes the section if it ends the file exactly as {@link #addTo} writes it, and returns whether it did. */
     static boolean removeDraft(Path path, String name, Map<String, String> environment) {
         String text = WrittenText.of(path, name);
-        String draft = laidOut(draft(path, name, environment, section -> {}), text);
+        String draft;
+        try {
+            draft = laidOut(draft(path, name, environment, section -> {}), text);
+        } catch (UnclearStackException e) {
+            return false;
+        }
         if (text.endsWith(draft)) {
             WrittenText.edit(path, name, all -> all.substring(0, all.length() - draft.length()));
         }

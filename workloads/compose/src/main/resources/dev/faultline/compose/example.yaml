@@ -1,4 +1,4 @@
-# A Redis primary with two replicas. Test it with ./faultline run --system FILE
+# A Redis primary with two replicas. Test it with ./faultline run FILE
 name: my-redis
 services:
   primary:
@@ -10,6 +10,11 @@ services:
       replicas: 2
 
 x-faultline:
+  tests:
+    # Checks that no acknowledged write is lost when a node freezes.
+    survives-stalls: {workload: set, faults: [pause]}
+    # Shows that Redis without an append-only file loses writes in a crash.
+    loses-writes-in-a-crash: {workload: set, faults: [kill], targets: leader, expect: invalid}
   client: redis://{host}:{port}
   port: 6379
   # There is no automatic failover here, so writes stop when the primary is down.

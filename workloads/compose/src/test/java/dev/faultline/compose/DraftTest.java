@@ -19,7 +19,7 @@ class DraftTest {
 
     private String marked(String services) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), services);
-        return Section.addTo(file, "compose.yaml", Map.of());
+        return Section.addTo(file, "compose.yaml", Map.of()).replaceFirst(SmallProject.TESTS, "");
     }
 
     @Test

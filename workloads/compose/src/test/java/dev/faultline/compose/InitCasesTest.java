@@ -81,7 +81,7 @@ class InitCasesTest {
     void the_section_describes_the_file_and_loads(String name, String expected) throws IOException {
         Path file = copy(name + ".yaml");
 
-        String section = Section.addTo(file, name, Map.of());
+        String section = Section.addTo(file, name, Map.of()).replaceFirst(SmallProject.TESTS, "");
 
         assertThat(section.replaceAll("(?<=once: )\\|(?:\n {4}.*)+", "SCRIPT")
                         .replaceAll("(?<=command: )\\|\n.*\n +set -- (.*)(?:\n {10}.*)+", "sets up $1")

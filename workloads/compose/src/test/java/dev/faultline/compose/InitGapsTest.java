@@ -3,7 +3,6 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,8 +47,6 @@ class InitGapsTest extends SmallProject {
           | To do: supply ./made for c. Then delete this section and run init again. See Makefile
         a file that a command names | r: {image: redis, command: redis-server /conf/r.conf, volumes: ['./c:/conf']} | - | To do: supply ./c/r.conf for r.
         certificates | c: {image: consul, volumes: ['./c:/conf']} | c/a.json >> {"ca_file": "/conf/a.pem", "key_file": "/conf/b.pem"} | To do: supply ./c/a.pem and 1 more for c.
-        no password | db: {image: 'mariadb:11'} | - | To do: set MYSQL_ROOT_PASSWORD for db.
-        an empty password | db: {image: postgres, env_file: db.env} | db.env >> POSTGRES_PASSWORD= | To do: set POSTGRES_PASSWORD for db.
         a migration | app: {image: a/app, ports: ['80:80']}, migrate: {image: a/app, command: till migrate} | - | once: {service: migrate}
         a gateway that needs its migration | kong: {image: kong}, migrate: {image: kong, command: kong migrations bootstrap} | - | To do: make the gateway wait for migrate
         routes | kong: {build: ., environment: [KONG_PG_HOST=db]} | Dockerfile >> FROM kong ;; routes.sh >> curl -d name=a localhost:8001/services \
@@ -58,33 +55,11 @@ class InitGapsTest extends SmallProject {
           | Dockerfile >> FROM kong ~ COPY routes.sh / ;; routes.sh >> curl -d name=a localhost:8001/services | loads the routes of kong.
         users of a proxy | p: {image: proxysql/proxysql, volumes: ['./p.cnf:/etc/proxysql.cnf']}, db: {image: mysql} | p.cnf >> mysql_variables={} | loads the users of p.
         a security index | s: {image: a/opensearch, environment: [DISABLE_INSTALL_DEMO_CONFIG=true]} | - | loads the security index of s.
-        a recent release of an old PostgreSQL | p: {image: 'postgres:12.2'} | - | To do: set POSTGRES_PASSWORD for p.
         a login | s: {image: a/opensearch} | - | Fill in the settings user and password
         an announced address | r: {image: redis, command: redis-server --cluster-announce-ip 192.168.7.7} | - | replace 192.168.7.7 with the container's own address.
         """)
     void what_the_user_must_add_is_named(String rule, String services, String files, String expected)
             throws IOException {
         assertThat(section(services, files)).contains(expected);
-    }
-
-    @Test
-    void a_file_that_the_image_has_is_not_missing() throws IOException {
-        String db =
-                "db: {image: mariadb, environment: [MARIADB_ROOT_PASSWORD=a], volumes: ['./m.cnf:/etc/mysql/my.cnf']}";
-        assertThat(section(db, "m.cnf >> !include /etc/mysql/mariadb.cnf")).doesNotContain("To do");
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        trust | other: {image: postgres, environment: [POSTGRES_HOST_AUTH_METHOD=trust]} | -
-        a secret | other: {image: mysql, env_file: e} | e >> MYSQL_ROOT_PASSWORD_FILE=/run/secrets/a
-        an old release | other: {image: 'postgres:9.6.2'} | -
-        a client | other: {image: postgres, command: psql -h db} | -
-        an existing database | other: {image: postgres, volumes: ['./d:/var/lib/postgresql/data']} | d/PG_VERSION >> 16
-        """)
-    void only_a_new_database_needs_a_password(String rule, String other, String files) throws IOException {
-        assertThat(section("db: {image: postgres}, " + other, files))
-                .contains("_PASSWORD for db.")
-                .doesNotContain("_PASSWORD for other.");
     }
 }

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InitOddFilesTest extends SmallProject {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        a line break in a path | a: {build: {context: ., dockerfile: "a\\nb"}, expose: [80]} | - | To do: supply ./a b, from which
         a secret in the README | app: {image: a/app, ports: ['80:80']} | README.md >> curl -H "X-Api-Key: s3cr3t99" http://localhost/items | {port}{path}
         """)
     void a_value_that_does_not_fit_is_not_copied(String rule, String services, String files, String expected)

@@ -8,43 +8,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code init} says what would keep a project from running, and writes no setting that hides an outage. */
 class InitPitfallsTest extends SmallProject {
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        an image that the README builds | a: {image: 'till:2', expose: [80]} | README.md >> docker build -t till:2 ./src ;; src/Dockerfile >> FROM node \
-          | To do: build the image till:2, which no service builds: docker build -t till:2 ./src
-        an image with a directory's name | a: {image: our-till, expose: [80]} | till/Dockerfile >> FROM node | docker build -t our-till ./till
-        a snapshot | a: {image: 'till:1-SNAPSHOT', expose: [80]} | - | To do: build the image till:1-SNAPSHOT, which no service builds.
-        a name that no official image has | a: {image: till_server, expose: [80]} | - | To do: build the image till_server
-        an image that may be published | a: {image: acme/till, expose: [80]} | README.md >> docker build -t acme/till . ;; Dockerfile >> FROM node | Guess: a registry has the image acme/till. If not
-        a file of an earlier stage | a: {build: ., expose: [80]} | Dockerfile >> FROM golang AS b ~ COPY go.sum . ~ FROM alpine ~ COPY --from=b /a /a | To do: supply ./go.sum
-        a missing Dockerfile | a: {build: src, expose: [80]} | src/main.js >> run() | To do: supply ./src/Dockerfile
-        an archive | a: {build: ., expose: [80]} | Dockerfile >> FROM openjdk ~ ARG JAR=target/*.jar ~ COPY ${JAR} /a.jar | To do: supply ./target/*.jar
-        an archive in a directory that exists | a: {build: ., expose: [80]} | Dockerfile >> FROM tomcat ~ ADD out/*.war /w/ ;; out/notes >> - | To do: supply ./out/*.war
-        a directory of a tool | r: {image: redis}, admin-ui: {build: ui} | ui/Dockerfile >> FROM node ~ COPY --chown=1:1 ["dist", "/srv"] | To do: supply ./ui/dist
-        a device | a: {image: a/cam, expose: [80], devices: ['/dev/no-such-camera:/dev/video0']} | - | To do: a needs the device /dev/no-such-camera
-        """)
-    void what_a_service_lacks_is_a_to_do(String rule, String services, String files, String expected)
-            throws IOException {
-        assertThat(section(services, files)).contains(expected);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        a public image beside a directory | r: {image: redis} | redis/Dockerfile >> FROM alpine
-        an image with a publisher | a: {image: acme/till, expose: [80]} | till/Dockerfile >> FROM node
-        an unknown public image | a: {image: ghost, expose: [80]} | Dockerfile >> FROM node
-        an image that another service builds | a1: {build: till, image: till, expose: [80]}, a2: {image: till} | till/Dockerfile >> FROM node
-        an official image with two words | m: {image: eclipse-mosquitto} | mosquitto/Dockerfile >> FROM alpine
-        a stage that is not used | a: {build: ., expose: [80]} | Dockerfile >> FROM node AS t ~ COPY checks . ~ FROM node ~ COPY . .
-        a repository | a: {build: 'https://example.com/till.git', expose: [80]} | -
-        optional files | a: {build: ., expose: [80]} | Dockerfile >> FROM node ~ COPY yarn.lock* go.su[m] /a/
-        sources elsewhere | a: {build: ., expose: [80]} | Dockerfile >> FROM node ~ COPY --from=b /out /a ~ ADD https://example.com/a /a ~ COPY $SRC /a ~ COPY <<EOF /a
-        files that exist | a: {build: ., expose: [80]} | Dockerfile >> FROM node ~ COPY --link /a.js lib/*.jar /a/ ~ COPY ["b c", "/a"] ;; a.js >> - ;; lib/x.jar >> - ;; b c >> -
-        a device that exists | a: {image: a/cam, expose: [80], devices: [/dev/null]} | -
-        """)
-    void a_complete_project_has_nothing_to_build(String rule, String services, String files) throws IOException {
-        assertThat(section(services, files)).doesNotContain("To do: build", "To do: supply", "device");
-    }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

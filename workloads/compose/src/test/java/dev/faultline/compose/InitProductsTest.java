@@ -5,36 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code init} reads the configuration and the scripts of particular products. */
 class InitProductsTest extends SmallProject {
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        NATS | n: {image: nats, volumes: ['./n.conf:/etc/n.conf']} | n.conf >> include ./users.conf | ./users.conf
-        a file that is not mounted | n: {image: nats, volumes: ['./n.conf:/n.conf']} | n.conf >> include a.conf ;; a.conf >> debug: true | a.conf
-        a second node | r1: {image: redis}, r2: {image: redis, volumes: ['./conf:/conf']} | conf/r.conf >> include /conf/base.conf | /conf/base.conf
-        a mounted directory in any image | lb: {image: a/my-nginx, volumes: ['./conf:/etc/nginx']} \
-          | conf/nginx.conf >> http { include mime.types; } | mime.types
-        a file that is there | n: {image: nats, volumes: ['./conf:/conf']} | conf/n.conf >> include "more/a.txt" ;; conf/more/a.txt >> debug: true | ``
-        the files of the image | lb: {image: nginx, volumes: ['./n.conf:/etc/nginx/nginx.conf']} \
-          | n.conf >> include mime.types; ~ include /etc/nginx/conf.d/*.conf; ~ include fastcgi_params; ~ # include old.conf; | ``
-        an image that may have the file | lb: {image: a/my-nginx, volumes: ['./n.conf:/n.conf']} | n.conf >> include /etc/own.conf; | ``
-        a file that the command writes | r: {image: redis, command: 'sh -c "touch /a.conf; redis-server /r.conf"', \
-          volumes: ['./r.conf:/r.conf']} | r.conf >> include /a.conf | ``
-        """)
-    void an_included_file_must_exist(String rule, String services, String files, String expected) throws IOException {
-        assertThat(Pattern.compile("To do: supply ([^\\s,]+)")
-                        .matcher(section(services, files))
-                        .results()
-                        .map(match -> match.group(1))
-                        .collect(Collectors.joining(" ")))
-                .isEqualTo(expected);
-    }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

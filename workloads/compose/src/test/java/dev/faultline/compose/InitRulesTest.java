@@ -21,6 +21,7 @@ class InitRulesTest {
     private String section(String services) throws IOException {
         write("compose.yaml", "services: {" + services + "}\n");
         return Section.addTo(folder.resolve("compose.yaml"), "compose.yaml", Map.of())
+                .replaceFirst(SmallProject.TESTS, "")
                 .replaceAll("(?<=\\S)  # Guess: .*", "")
                 .replaceAll("# (?!Guess:|To do:|Fill in).*", "")
                 .replaceAll("\\s+", " ");

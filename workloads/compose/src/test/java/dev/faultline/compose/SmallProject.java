@@ -12,6 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
  * of the section on one line.
  */
 abstract class SmallProject {
+    /** Matches the named tests, which {@code InitCommandTest} checks. */
+    static final String TESTS = "  # Each test.*\n  tests:\n(?: {4}.*\n)+";
+
     @TempDir
     Path folder;
 
@@ -26,6 +29,7 @@ abstract class SmallProject {
             }
         }
         return Section.addTo(folder.resolve("project/compose.yaml"), "compose.yaml", Map.of())
+                        .replaceFirst(TESTS, "")
                         .replaceAll("(?<=\\S)  # Guess: .*", "")
                         .replaceAll("# (?!Guess:|To do:|Fill in).*", "")
                         .replaceAll("\\s+", " ")

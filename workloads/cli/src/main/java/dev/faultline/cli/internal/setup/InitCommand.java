@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Sets up a test of your own system.",
-            "The command adds an x-faultline section to a Compose file, which you can then pass to"
-                    + " --system. If the file does not exist, it writes an example. For Kubernetes manifests or a Helm chart, it"
+            "The command adds an x-faultline section with two tests to a Compose file."
+                    + " If the file does not exist, it writes an example. For Kubernetes manifests or a Helm chart, it"
                     + " writes the same settings to faultline.yaml."
         },
         mixinStandardHelpOptions = true)
@@ -130,13 +130,13 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     /** @param tried whether the client of the section has succeeded on the running stack */
-    private int next(String added, boolean tried) {
+    private int next(String added, boolean tried) throws IOException {
         if (UNFINISHED.matcher(added).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
         } else {
-            SystemUnderTest system = ComposeSystem.of(file.toString());
-            String run = run(system, classPath.defaultWorkload(List.of(system)).name());
+            ComposeSystem.of(file.toString()); // Reports a mistake now, and not at the first run.
+            String run = run();
             System.out.println(
                     added.contains("# Guess:") && !tried
                             ? "next: ./faultline init --check " + file + " to try the guesses; if it passes, " + run
@@ -192,10 +192,9 @@ public final class InitCommand implements Callable<Integer> {
             }
         }
         SystemUnderTest system = classPath.system(file.toAbsolutePath().toString());
-        StackCheck stack = new StackCheck(classPath, system, services);
-        int code = stack.execute(new PathSearch(file));
+        int code = new StackCheck(classPath, system, services).execute(new PathSearch(file));
         if (code == ExitCode.VALID) {
-            System.out.println("next: " + run(system, stack.workload()));
+            System.out.println("next: " + run());
         }
         return code;
     }
@@ -220,10 +219,10 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private String run(SystemUnderTest system, String workload) {
-        String faults = system.nodes().preset() > 1 ? "partition,kill,pause" : "kill,pause";
-        return "./faultline run --system " + file + " --workload " + workload + " --faults " + faults
-                + " --time-limit 30";
+    private String run() throws IOException {
+        return ComposeSystem.tests(file, System.getenv()).isEmpty()
+                ? "./faultline run --system " + file + " --faults kill,pause"
+                : "./faultline run " + file;
     }
 
     private static int project(Path folder) throws IOException {

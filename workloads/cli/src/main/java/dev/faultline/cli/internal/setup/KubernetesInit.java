@@ -63,7 +63,7 @@ final class KubernetesInit {
         System.out.print(Files.readString(settings));
         System.out.println("recommended: ./faultline init --observe " + manifests + valuesOption()
                 + " --context NAME deploys the system, and replaces these guesses with what it sees");
-        return next(manifests, settings);
+        return next(settings);
     }
 
     int observe(Path manifests, List<String> paths, ClassPathOption classPath)
@@ -93,13 +93,16 @@ final class KubernetesInit {
                     "next: add --path PATH, with a path whose GET reads stored data; or copy the settings, and declare your requests as their client");
             return ExitCode.INVALID;
         }
-        return next(manifests, settings.file());
+        if (!saved) {
+            System.out.println("next: copy the settings that you want, or delete your file and run this command again");
+            return ExitCode.VALID;
+        }
+        return next(settings.file());
     }
 
-    private int next(Path manifests, Path settings) {
-        System.out.println("next: check the comments in " + settings + ", then run ./faultline run --system "
-                + manifests + valuesOption() + " --context " + Objects.requireNonNullElse(context, "NAME")
-                + " --faults pod-delete,kill");
+    private int next(Path settings) {
+        System.out.println("next: check the comments in " + settings + ", then run ./faultline run " + settings
+                + " --context " + Objects.requireNonNullElse(context, "NAME"));
         return ExitCode.VALID;
     }
 

@@ -72,16 +72,12 @@ final class StackCheck {
                 .build(Seed.fresh());
     }
 
-    String workload() {
-        return test.workload().name();
-    }
-
     /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
     int execute(PathSearch paths) throws InterruptedException {
         return execute(
                 true,
                 (cluster, report) -> {
-                    if (workload().equals("probe")) {
+                    if (test.workload().name().equals("probe")) {
                         report.suggest(paths.alternatives(test.system(), cluster));
                     }
                 },

@@ -16,7 +16,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
      * connect to the database.
      */
     private static final Pattern KNOWN_TOOL = Pattern.compile("(?<![a-z])(?:"
-            + "mc|loki|tempo|otel|k6|wrk|npm|composer|artisan|kcat|cmak|pmm|apm)(?![a-z])"
+            + "mc|alloy|loki|tempo|otel|k6|wrk|npm|composer|artisan|kcat|cmak|pmm|apm)(?![a-z])"
             + "|exporter|commander|insight|nats-box|pgadmin|mongo-?express|myadmin|adminer|kibana|grafana|kafkacat"
             + "|prometheus|pushgateway|alertmanager|cadvisor|promtail|logstash|beat|fluent|jaeger|zipkin"
             + "|kouncil|kafdrop|akhq|ksql|sidekick|toxiproxy|portainer|mail(?:hog|pit|dev|catcher)"
@@ -39,6 +39,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
             Pattern.compile("(?<![a-z])(?:api|backend|service|node|master|slave|primary|replica|secondary)(?![a-z])");
     private static final Pattern FRONT_END = Pattern.compile("front|react|vue|angular|svelte|(?:^|[-_])(?:client|ui)$");
     private static final Pattern SERVER_SIDE = Pattern.compile("(?i)eureka_|eureka\\.client|spring.datasource");
+    private static final Pattern TELEMETRY_HOST = Pattern.compile("OTLP_\\w*ENDPOINT=(?:\\w+://)?([\\w.-]+)");
     private static final Pattern FAILOVER =
             Pattern.compile("(?m)^command .*(?:--|redis-|valkey-)sentinel|^mount .*/orchestrator\\.conf");
     private static final Pattern SETUP =
@@ -79,7 +80,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     boolean contains(Clues service) {
         boolean awaited = needs(service).anyMatch(need -> need.condition().equals(Dependency.COMPLETED));
-        if (awaited || isTool(service) || service.says(FAILOVER)) {
+        if (awaited || isTool(service) || collectsTelemetry(service) || service.says(FAILOVER)) {
             return true;
         }
         boolean served =
@@ -91,6 +92,15 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                         || isChore(service)
                         || isAddOn(service)
                         || servesOnlyTools(service));
+    }
+
+    private boolean collectsTelemetry(Clues service) {
+        return !service.isBuilt()
+                && !Routes.forwards(service)
+                && store(service).isEmpty()
+                && services.stream()
+                        .flatMap(any -> any.find(TELEMETRY_HOST).stream())
+                        .anyMatch(service::isNamedIn);
     }
 
     /** A balancer in front of consoles or monitoring. */

@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     private static final String PROGRAM = "[./my-client, \"{host}\", \"{port}\"]";
     private static final String SERVER = "://{host}:{port}";
-    static final String PROBE_ONLY =
-            "A URL serves only the workload probe, which checks no data. To check data, declare your requests.";
     private static final Pattern ONLY_HTTP =
             Pattern.compile("(?s)\\A(?!.*(?:mode tcp|stream ?\\{)).*(?:proxy_pass http|defaults\\n.*mode http)");
     private static final Pattern GRPC = Pattern.compile("(?s)\\A(?=.*grpc_pass)(?!.*proxy_pass)");
@@ -54,7 +52,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         if (isSecure()) {
             new TlsDraft(guess.entry().first(), lines).write();
         }
-        lines.comment(PROBE_ONLY);
+        explainProbe();
         askToLiftLimits();
         Optional<Probe> probe = Probe.of(guess);
         List<String> behind = guess.served().reach().stream()
@@ -87,6 +85,16 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         return host.isEmpty()
                 ? server + path
                 : "{url: \"%s\", probe: \"GET %s\", headers: {Host: %s}}".formatted(server, path, host);
+    }
+
+    void explainProbe() {
+        """
+        A URL checks no data. To find lost writes, replace it with requests that store a number and list all:
+          client:
+            set:
+              add: 'POST /items {"id": {value}}'
+              read: {request: GET /items, result: "$.items[*].id"}
+        """.lines().forEach(lines::comment);
     }
 
     void askToLiftLimits() {
@@ -124,7 +132,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
                     "To do: use a newer image, or your own client. The built-in client does not support this version.");
         }
         if (url.startsWith("http")) {
-            lines.comment(PROBE_ONLY);
+            explainProbe();
             askToLiftLimits();
         }
         if (credentials.lacksPassword(url)) {

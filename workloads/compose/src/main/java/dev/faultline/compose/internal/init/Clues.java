@@ -265,8 +265,13 @@ final class Clues {
                 .count();
     }
 
+    /** Whether the Compose file publishes one of its ports on the host. */
+    boolean isPublished() {
+        return service.at().get("ports").isPresent();
+    }
+
     boolean isOnlyPublished() {
-        return all.stream().allMatch(one -> one.service.at().get("ports").isPresent() == equals(one));
+        return all.stream().allMatch(one -> one.isPublished() == equals(one));
     }
 
     /** Whether other machines can reach it: it publishes a port under a fixed number, and not only on loopback. */

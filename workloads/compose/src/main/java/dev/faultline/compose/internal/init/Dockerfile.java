@@ -21,15 +21,12 @@ import java.util.stream.Stream;
  *
  * @param base the image that the stage is built on; empty if the service has no readable Dockerfile
  * @param lines the instructions of the stage, after those of the stages that it is built on
- * @param sources the paths in the build context that the stage needs, or a stage that it copies from
  */
-record Dockerfile(String base, List<String> lines, List<String> sources) {
-    private static final Dockerfile NONE = new Dockerfile("", List.of(), List.of());
+record Dockerfile(String base, List<String> lines) {
+    private static final Dockerfile NONE = new Dockerfile("", List.of());
     private static final Pattern FROM = Pattern.compile("(?i)FROM (?:--\\S+ )?(\\S+)(?: AS (\\S+))?.*");
     private static final Pattern ARG = Pattern.compile("(?i)ARG (\\w+)=\"?([^\\s\"]+).*");
     private static final Pattern ASSIGNMENT = Pattern.compile("([\\w.]+)=(.*?)(?= [\\w.]+=|$)");
-    private static final Pattern COPY = Pattern.compile("(?i)(?:COPY|ADD) ((?:--\\S+ )*)(.*)");
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|[^\\s\",\\[\\]]\\S*");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)}?");
 
     static Dockerfile of(Setting service) {
@@ -49,36 +46,17 @@ record Dockerfile(String base, List<String> lines, List<String> sources) {
             if (argument.matches()) {
                 arguments.putIfAbsent(argument.group(1), argument.group(2));
             } else if (from.matches()) {
-                Dockerfile parent =
-                        stages.getOrDefault(key(from.group(1)), new Dockerfile(from.group(1), List.of(), List.of()));
-                stage = new Dockerfile(
-                        parent.base(), new ArrayList<>(parent.lines()), new ArrayList<>(parent.sources()));
+                Dockerfile parent = stages.getOrDefault(key(from.group(1)), new Dockerfile(from.group(1), List.of()));
+                stage = new Dockerfile(parent.base(), new ArrayList<>(parent.lines()));
                 stages.put(key(String.valueOf(from.group(2))), stage);
             } else if (!stages.isEmpty()) {
                 stage.lines().add(line);
-                stage.sources().addAll(sources(line, stages));
-                arguments.putAll(new Dockerfile("", List.of(line), List.of()).variables());
+                arguments.putAll(new Dockerfile("", List.of(line)).variables());
             }
         }
         return build.flatMap(settings -> settings.get("target", Setting::text))
                 .map(target -> stages.get(key(target)))
                 .orElse(stage);
-    }
-
-    private static List<String> sources(String line, Map<String, Dockerfile> stages) {
-        Matcher copy = COPY.matcher(line);
-        if (!copy.matches()) {
-            return List.of();
-        }
-        if (copy.group(1).contains("--from=")) {
-            String stage = copy.group(1).replaceFirst(".*--from=(\\S*).*", "$1");
-            return List.copyOf(stages.getOrDefault(key(stage), NONE).sources());
-        }
-        List<String> words = WORD.matcher(copy.group(2))
-                .results()
-                .map(word -> word.group(word.group(1) == null ? 0 : 1))
-                .toList();
-        return words.subList(0, Math.max(0, words.size() - 1));
     }
 
     static String name(Setting service) {
@@ -105,7 +83,7 @@ record Dockerfile(String base, List<String> lines, List<String> sources) {
     }
 
     /** The directory from which the project's README or scripts build this image. */
-    static Optional<Path> builtByHand(String image, Project project) {
+    private static Optional<Path> builtByHand(String image, Project project) {
         Pattern command = Pattern.compile("docker (?:image )?build (?:--\\S+ )*-t "
                 + Pattern.quote(image.replaceFirst(":[^/]*$", "")) + "(?::\\S+)? ([\\w./][\\w./-]*)");
         return Stream.of(ProjectFiles.entries(project.folder()))

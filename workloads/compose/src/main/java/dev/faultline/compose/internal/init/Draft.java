@@ -32,17 +32,20 @@ public final class Draft {
      * @param top the file with the values of its variables
      * @param written the file with references to its variables, which must stay because their values may be secret
      * @param source the text of the file that gets the section
+     * @throws UnclearStackException if the settings would leave out too much
      */
     public static String of(Collection<Service> services, Setting top, Setting written, String source) {
         Guess guess = Guess.of(Clues.of(services, top), false);
+        guess.requireCoverage();
         return new Draft(guess, new Lines()).write(Credentials.of(guess, written, source));
     }
 
     private String write(Credentials credentials) {
+        TestsDraft.write(groups, lines);
         if (guess.hasOnlyTools()) {
             lines.comment("To do: choose the nodes. All services of this file look like tools or monitoring.");
         }
-        askForWhatRunsLack();
+        askForAddresses();
         listOthers();
         guess.tiers().forEach(this::askForWhatNodesLack);
         if (groups.size() == 1) {
@@ -80,21 +83,12 @@ public final class Draft {
         }
     }
 
-    /**
-     * Adds comments on missing prerequisites and wrong addresses. Tools need their prerequisites too, because a run
-     * starts every service, but their wrong addresses do not affect the test.
-     */
-    private void askForWhatRunsLack() {
-        List<Clues> tools = guess.others().stream()
-                .filter(other -> !guess.setupSteps().contains(other))
-                .toList();
+    /** Adds comments on wrong addresses, except those of tools, which do not affect the test. */
+    private void askForAddresses() {
         guess.services().stream()
                 .filter(service -> service.service().replicas() > 0)
-                .flatMap(service -> Stream.concat(
-                        new Prerequisites(service, guess.auxiliaries().products()).comments(),
-                        tools.contains(service)
-                                ? Stream.empty()
-                                : service.addresses().comments()))
+                .filter(service -> guess.isNode(service) || guess.setupSteps().contains(service))
+                .flatMap(service -> service.addresses().comments())
                 .distinct()
                 .forEach(lines::comment);
     }
@@ -141,11 +135,6 @@ public final class Draft {
                     + ". The command seems only to keep the container running.");
         }
         new TlsDraft(tier.first(), lines).askForMissingFiles();
-        tier.members.stream()
-                .flatMap(member -> new Includes(member, tier).missing())
-                .distinct()
-                .forEach(file -> lines.comment("To do: supply " + file
-                        + ", unless a container creates it. The configuration of " + name(tier) + " includes it."));
     }
 
     /** Services that find each other through a registry have no setting from which a call could be read. */

@@ -59,7 +59,7 @@ final class Grouping {
                 .orElse("");
     }
 
-    /** An application's own database, which has nothing to do with other databases of the same product. */
+    /** An application's own database, which has nothing to do with other databases of the same product. Its user's image may hold its address. */
     private static boolean isStandalone(Clues service, List<Clues> alike, List<Clues> lasting, List<Clues> services) {
         return alike.stream()
                         .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other, alike))
@@ -74,8 +74,7 @@ final class Grouping {
                                 > 1
                         || services.stream()
                                 .filter(user -> !alike.contains(user))
-                                .filter(user -> user.isBuilt() || lasting.contains(user))
-                                .anyMatch(user -> user.refersTo(service)));
+                                .anyMatch(user -> user.isBuilt() || lasting.contains(user)));
     }
 
     /**

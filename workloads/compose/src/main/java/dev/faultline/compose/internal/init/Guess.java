@@ -143,7 +143,7 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
     Optional<Tier> webEntry() {
         return Calls.uncalled(tiers).stream()
                 .filter(tier -> served().isStore()
-                        && tier.isPublished()
+                        && tier.first().isPublished()
                         && !behind(tier).mayBeStore())
                 .findFirst();
     }
@@ -224,7 +224,21 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         return services.stream().filter(service -> !isNode(service)).toList();
     }
 
-    private boolean isNode(Clues service) {
+    /** Rejects a guess that leaves out most services, or all published ones. Tools do not count. */
+    void requireCoverage() {
+        List<Clues> parts = services.stream()
+                .filter(one -> one.service().replicas() > 0 && !auxiliaries.contains(one))
+                .toList();
+        List<Clues> leftOut = parts.stream()
+                .filter(one -> !isNode(one) && cut.stream().noneMatch(tier -> tier.members.contains(one)))
+                .toList();
+        List<Clues> published = parts.stream().filter(Clues::isPublished).toList();
+        if (2 * leftOut.size() > parts.size() || (!published.isEmpty() && leftOut.containsAll(published))) {
+            throw new UnclearStackException(leftOut);
+        }
+    }
+
+    boolean isNode(Clues service) {
         return tiers.stream().anyMatch(tier -> tier.members.contains(service));
     }
 

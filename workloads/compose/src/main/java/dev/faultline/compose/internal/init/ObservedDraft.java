@@ -27,6 +27,7 @@ final class ObservedDraft {
     }
 
     String write(Credentials credentials) {
+        TestsDraft.write(seen.groups(), lines);
         plain.listOthers();
         if (seen.request.isPresent()) {
             lines.comment("Only GET requests were sent. Writes may need more groups in calls, or more members.");
@@ -41,7 +42,7 @@ final class ObservedDraft {
         if (guess.served().isStore()) {
             client.write();
         } else {
-            lines.comment(ClientDraft.PROBE_ONLY);
+            client.explainProbe();
             client.askToLiftLimits();
             addRequest();
         }

@@ -222,7 +222,7 @@ public final class Observer {
         }
         List<NamedGroup> entries = servers.stream()
                 .filter(group -> group.equals(seen.entry())
-                        || (group.part().isPublished()
+                        || (group.part().first().isPublished()
                                 && !group.tier().isPooler()
                                 && !group.tier().mayBeStore()))
                 .toList();

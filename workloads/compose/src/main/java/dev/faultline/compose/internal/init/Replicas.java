@@ -1,5 +1,6 @@
 package dev.faultline.compose.internal.init;
 
+import dev.faultline.compose.internal.Environment;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -69,8 +70,16 @@ record Replicas(List<Clues> services, List<String> pools) {
                 && agree(one, other, this::isPooled)
                 && agree(one, other, Tier::isGateway)
                 && agree(one, other, Replicas::roles)
+                && (hasAllVariables(one, other) || hasAllVariables(other, one))
                 && agree(one, other, service -> used(service, one.image()))
                 && !(Product.isOwnProgram(one) && one.refersTo(other) != other.refersTo(one));
+    }
+
+    /** A variable of its own on each side usually selects the part that one image plays. */
+    private static boolean hasAllVariables(Clues one, Clues other) {
+        return Environment.variables(one.service().at())
+                .keySet()
+                .containsAll(Environment.variables(other.service().at()).keySet());
     }
 
     private static List<String> roles(Clues service) {

@@ -94,11 +94,6 @@ final class Tier {
         return tiers.stream().mapToInt(tier -> tier.containers()).sum();
     }
 
-    /** Whether the Compose file publishes one of its ports on the host. */
-    boolean isPublished() {
-        return first().service().at().get("ports").isPresent();
-    }
-
     boolean isBalancer() {
         return product.filter(Product::isBalancer).isPresent();
     }

@@ -314,7 +314,11 @@ final class AsCompose {
         }
         IntOrString target = port.getTargetPort();
         if (target == null || target.getStrVal() == null) {
-            return Optional.ofNullable(target == null ? port.getPort() : target.getIntVal());
+            // Kubernetes reads 0 as not set.
+            return Optional.ofNullable(target)
+                    .map(IntOrString::getIntVal)
+                    .filter(number -> number != 0)
+                    .or(() -> Optional.ofNullable(port.getPort()));
         }
         return set.main().getPorts().stream()
                 .filter(declared -> target.getStrVal().equals(declared.getName()))

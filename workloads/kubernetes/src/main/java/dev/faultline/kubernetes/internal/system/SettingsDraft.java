@@ -2,6 +2,7 @@ package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.internal.init.UnclearStackException;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -49,9 +50,15 @@ public final class SettingsDraft {
         # Fill in your client and its port. A login can come from a Secret, as in password: {secret: NAME, key: password}.
         client: [./my-client, "{host}", "{port}"]
         port: 8080
+        tests:
+          # Checks that the system serves again after its pods are replaced and its processes are killed.
+          survives-crashes: {faults: [kill]}
+          # Checks that it serves while it has a quorum and afterwards, when pods freeze or are cut off.
+          survives-stalls: {faults: [pause, partition]}
         """;
 
     private final Path path;
+    private final List<Path> values;
     private final Project project;
     private final List<HasMetadata> objects;
     private final List<PodSet> sets;
@@ -59,6 +66,7 @@ public final class SettingsDraft {
 
     private SettingsDraft(Path path, List<Path> values, List<String> capabilities) {
         this.path = path;
+        this.values = values;
         this.project = Description.project(path, Map.of());
         this.objects = Manifests.read(path, values, capabilities, Subject.SOME_NAMESPACE);
         this.sets = PodSet.among(objects).stream()
@@ -116,6 +124,7 @@ public final class SettingsDraft {
                 .findFirst()
                 .map(custom -> FOR_OPERATOR.formatted(
                         Api.title(custom), custom.getMetadata().getName()))
+                .map(this::withSubject)
                 .orElseThrow(this::noWorkloads);
     }
 
@@ -143,13 +152,38 @@ public final class SettingsDraft {
                         .collect(Collectors.joining());
     }
 
+    /** Makes each test name the manifests, and the first one replace a pod too. The choice of the cluster stays with the user. */
+    private String withSubject(String draft) {
+        String subject = "system: " + relative(path)
+                + (values.isEmpty()
+                        ? ""
+                        : ", values: " + values.stream().map(this::relative).toList());
+        return draft.replace("{faults: [kill", "{faults: [pod-delete, kill")
+                .replace("{faults: ", "{" + subject + ", faults: ");
+    }
+
+    private String relative(Path file) {
+        Path directory =
+                Manifests.settingsOf(path).toAbsolutePath().resolveSibling(".").normalize();
+        String text = "./" + directory.relativize(file.toAbsolutePath().normalize());
+        return "'" + text.replace("'", "''").replace("$", "$$") + "'";
+    }
+
+    private boolean isGuess(String text) {
+        try {
+            return text.equals(guessed());
+        } catch (UnclearStackException e) {
+            return false;
+        }
+    }
+
     /** Turns the lines of a Compose section into the settings file. */
     private String finished(String section) {
         String draft = PASSWORD.matcher(SETUP.matcher(section.replaceAll("(?m)^  ", ""))
                         .replaceAll("Unless the pods do this by themselves, $1"))
                 .replaceAll(found ->
                         Matcher.quoteReplacement("password: " + compose.password(found.group(1), found.group(2))));
-        return withSecrets(draft.replace("init --check", "init --observe"))
+        return withSecrets(withSubject(draft.replace("init --check", "init --observe")))
                 + compose.entryService(draft, project)
                         .map(name -> "service: " + name + "  # Guess: clients connect through this Service.\n")
                         .orElse("");
@@ -198,7 +232,7 @@ public final class SettingsDraft {
 
         /** Writes the file, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */
         public boolean save() throws IOException {
-            if (Files.exists(file()) && !Files.readString(file()).equals(draft.guessed())) {
+            if (Files.exists(file()) && !draft.isGuess(Files.readString(file()))) {
                 return false;
             }
             Files.writeString(file(), text());

@@ -1,0 +1,27 @@
+package dev.faultline.compose.internal.init;
+
+import java.util.List;
+
+/** Writes the first named tests. They name no workload, so they check data as soon as the client can. */
+final class TestsDraft {
+    private TestsDraft() {}
+
+    static void write(List<NamedGroup> groups, Lines lines) {
+        // A few random kills could all miss the group that has the data.
+        List<String> kills = groups.stream()
+                .filter(group -> groups.size() > 1 && !group.tier().isBalancer())
+                .map(group -> "kill@" + group.name())
+                .toList();
+        boolean single = Tier.containers(groups.stream().map(NamedGroup::part).toList()) == 1;
+        lines.comment("Each test also checks data, if the client below can write and read it.");
+        lines.nest("tests", () -> {
+            lines.comment("Checks that the system serves again after its processes are killed and restarted.");
+            lines.stated("survives-crashes", "{faults: " + (kills.isEmpty() ? "[kill]" : kills) + "}");
+            lines.comment(
+                    single
+                            ? "Checks that it serves again after it was frozen."
+                            : "Checks that it serves while it has a quorum and afterwards, when nodes freeze or are cut off.");
+            lines.stated("survives-stalls", single ? "{faults: [pause]}" : "{faults: [pause, partition]}");
+        });
+    }
+}
