@@ -22,10 +22,10 @@ jobs:
       - name: The checkers against their oracles, on 30 times the full number of small histories and damaged files
         run: mvn -B -ntp -Pregular -pl checkers test -Dfaultline.scale=30
       # The history shows which failures are new.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: results/test-history.jsonl
-          key: nightly-${{ github.run_id }}
+          key: nightly-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nightly-
       # BuildKit would keep the layers of a removed image in its cache.
       - name: The matrix, until the time is up
@@ -35,30 +35,30 @@ jobs:
           .ci/as-root DOCKER_BUILDKIT=0 FAULTLINE_JAVA_OPTS=-Dfaultline.betweenSystems=.ci/remove-product-images
           ./faultline nightly --budget "$BUDGET"
       # Thousands of pairs: each night goes on where the last one ended.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         if: ${{ !cancelled() }}
         with:
           path: results/pairs
-          key: pairs-${{ github.run_id }}
+          key: pairs-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: pairs-
       - name: Every fault right after every other, a part of them each night
         if: ${{ !cancelled() }}
         run: .ci/as-root ./faultline faults --pairs --budget 45m
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() }}
         with:
           path: results/pairs
-          key: pairs-${{ github.run_id }}
+          key: pairs-${{ github.run_id }}-${{ github.run_attempt }}
       - if: ${{ !cancelled() }}
         run: cat results/nightly/summary.md >> "$GITHUB_STEP_SUMMARY"
       - name: The trial of Faultline itself
         if: ${{ !cancelled() }}
         run: ./faultline trial --seeds 200 --correct 2000
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() }}
         with:
           path: results/test-history.jsonl
-          key: nightly-${{ github.run_id }}
+          key: nightly-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

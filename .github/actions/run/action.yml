@@ -3,7 +3,7 @@ description: Runs a chaos test, publishes its summary and report, and keeps its 
 
 inputs:
   arguments:
-    description: The options of the command, except --results, --junit and --summary. Quotes group words, and nothing is expanded.
+    description: The arguments of the command, such as a file with named tests, but not --results, --junit and --summary. Quotes group words, and nothing is expanded.
     required: true
   command:
     description: The command, which is run, hunt or nightly.
@@ -37,7 +37,7 @@ runs:
       run: echo "prefix=faultline-history-$(sha256sum <<<"$NAME" | cut -c1-16)-" >> "$GITHUB_OUTPUT"
     # A cache entry cannot change, so each attempt saves its own, and the prefix restores the newest.
     - id: history
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ${{ inputs.results }}/test-history.jsonl
         key: ${{ steps.key.outputs.prefix }}${{ github.run_id }}-${{ github.run_attempt }}
@@ -52,14 +52,22 @@ runs:
         INPUT_SHA256: ${{ inputs.sha256 }}
         INPUT_RESULTS: ${{ inputs.results }}
       run: exec "$GITHUB_ACTION_PATH/run-test"
-    # The step above has no exit code if it refused its inputs. A cancelled job must not make its failures known.
+    - if: ${{ always() && steps.test.outputs.work != '' }}
+      shell: bash
+      env:
+        INPUT_COMMAND: ${{ inputs.command }}
+        INPUT_RESULTS: ${{ inputs.results }}
+        WORK: ${{ steps.test.outputs.work }}
+        EXIT_CODE: ${{ steps.test.outputs.exit-code }}
+      run: exec "$GITHUB_ACTION_PATH/publish"
+    # The test has no exit code if it refused its inputs. A cancelled job must not make its failures known.
     - if: ${{ !cancelled() && steps.test.outputs.exit-code != '' }}
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ${{ inputs.results }}/test-history.jsonl
         key: ${{ steps.history.outputs.cache-primary-key }}
     # A job that times out counts as cancelled. Packet captures can hold passwords, and each link would become a copy.
-    - if: ${{ always() && steps.test.outputs.started == 'true' }}
+    - if: ${{ always() && steps.test.outputs.work != '' }}
       id: upload
       uses: actions/upload-artifact@v7
       with:

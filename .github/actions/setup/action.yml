@@ -9,12 +9,12 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: ${{ inputs.java }}
     # A saved cache never changes. With setup-java's single key, the shortest job would decide what all others find in it.
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: ~/.m2/repository
         key: maven-${{ hashFiles('**/pom.xml') }}-${{ github.job }}

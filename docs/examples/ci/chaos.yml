@@ -7,9 +7,9 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: '17'}
       # Name the repository that you got Faultline from, and pin a tag or a commit.
       - uses: OWNER/faultline/.github/actions/run@main
         with:
-          arguments: --system compose.yaml --workload set --faults partition,kill --time-limit 60
+          arguments: compose.yaml

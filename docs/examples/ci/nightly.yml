@@ -11,7 +11,7 @@ jobs:
     timeout-minutes: 150
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: '17'}
       - uses: OWNER/faultline/.github/actions/run@main
         with:

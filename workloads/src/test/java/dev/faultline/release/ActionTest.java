@@ -7,6 +7,7 @@ import dev.faultline.architecture.Manual;
 import dev.faultline.cli.Background;
 import dev.faultline.harness.option.Words;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,8 +71,21 @@ class ActionTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
+    /** Runs the step of the test and, if that has begun, the step that publishes. */
     private Finished run() throws IOException, InterruptedException {
-        return Finished.of(workspace, variables, List.of(script.toString()));
+        Finished test = Finished.of(workspace, variables, List.of(script.toString()));
+        if (!output("work").isEmpty()) {
+            variables.putAll(Map.of("WORK", output("work"), "EXIT_CODE", output("exit-code")));
+            Path publish = Manual.TOP.resolve(ACTION).resolve("publish").toAbsolutePath();
+            Finished.of(workspace, variables, List.of(publish.toString())).exitsWith(0);
+        }
+        return test;
+    }
+
+    private String output(String name) throws IOException {
+        Properties all = new Properties();
+        all.load(new StringReader(Files.readString(outputs)));
+        return all.getProperty(name, "");
     }
 
     @Test
@@ -83,7 +98,7 @@ class ActionTest {
 
         run().exitsWith(1);
 
-        assertThat(outputs).hasContent("started=true\nexit-code=1");
+        assertThat(output("exit-code")).isEqualTo("1");
         assertThat(summary).content().startsWith("## Faultline run").contains("INVALID");
         assertThat(workspace.resolve("the results/junit.xml")).content().contains("<failure");
         assertThat(workspace.resolve("the results/latest/report.html")).isNotEmptyFile();
@@ -118,14 +133,14 @@ class ActionTest {
                         "hunt",
                         "--results=the results",
                         "--junit=the results/junit.xml",
-                        "--summary=" + summary,
+                        "--summary=" + output("work") + "/summary.md",
                         "--objective",
                         "recovery < 10s",
                         "$(echo a)",
                         "$HOME",
                         "*",
                         "p99<1s;");
-        assertThat(outputs).hasContent("started=true\nexit-code=0");
+        assertThat(output("exit-code")).isEqualTo("0");
     }
 
     @Test
@@ -207,12 +222,33 @@ class ActionTest {
     }
 
     @Test
-    void a_killed_step_has_already_asked_for_the_upload() throws Exception {
-        launcher("sources/faultline", "kill -KILL $PPID");
+    void a_signal_reaches_faultline_and_the_step_waits_for_its_exit_code() throws Exception {
+        launcher("sources/faultline", """
+            sleep 20 &
+            trap 'kill $!; exit 2' TERM
+            kill -TERM $PPID
+            wait""");
+
+        run().exitsWith(2);
+    }
+
+    @Test
+    void what_faultline_writes_after_its_step_was_killed_is_published() throws Exception {
+        variables.put("INPUT_COMMAND", "nightly");
+        launcher("sources/faultline", """
+            exec >/dev/null 2>&1
+            kill -KILL $PPID
+            sleep 1 # stands for the removal of the containers
+            mkdir -p 'the results/nightly'
+            echo stopped | tee 'the results/nightly/summary.md' 'the results/nightly/junit.xml'""");
 
         run().exitsWith(137);
-        assertThat(outputs).hasContent("started=true");
-        assertThat(Manual.text(Path.of(ACTION, "action.yml")))
-                .contains("always() && steps.test.outputs.started == 'true'");
+
+        assertThat(summary).hasContent("stopped");
+        assertThat(workspace.resolve("the results/junit.xml")).hasContent("stopped");
+        assertThat(Manual.text(Path.of(ACTION, "action.yml")).lines())
+                .as("the conditions of the summary and of the upload")
+                .filteredOn(line -> line.contains("always() && steps.test.outputs.work != ''"))
+                .hasSize(2);
     }
 }

@@ -60,7 +60,8 @@ public final class JUnitReport {
                         default -> "error";
                     });
             attribute("message", test.headline());
-            xml.writeCharacters(allowed(lines(test.details())
+            // GitLab shows only the content.
+            xml.writeCharacters(allowed(test.headline() + "\n" + lines(test.details())
                     + (test.report().isEmpty() ? "" : "report: " + test.report() + "\n")
                     + (test.command().isEmpty() ? "" : "again:  " + test.command() + "\n")));
             xml.writeEndElement();

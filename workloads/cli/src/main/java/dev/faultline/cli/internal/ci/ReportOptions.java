@@ -17,12 +17,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --junit} and {@code --summary}. */
 public final class ReportOptions {
     private static final int BEGINNING_BYTES = 400;
+
+    /** The files are rewritten after each of the first results, so that a timeout does not lose the finished tests. */
+    private static final int REWRITES_MAX = 50;
 
     @Option(names = "--junit", paramLabel = "FILE", description = "Writes the results to this file as JUnit XML.")
     @Nullable
@@ -56,11 +60,20 @@ public final class ReportOptions {
         requireReplaceable("--junit", junit, "<testsuite name=\"faultline ");
         requireReplaceable("--summary", summary, MarkdownReport.BEGINNING);
         String began = Clock.system().wall().truncatedTo(ChronoUnit.SECONDS).toString();
-        write(command, began, List.of(error(command, "The command was stopped before it finished.")));
+        TestCase stopped = error(command, "The command was stopped before it finished.");
+        write(command, began, List.of(stopped));
         List<TestCase> cases = new ArrayList<>();
         int code;
         try {
-            code = work.perform(cases::add);
+            code = work.perform(test -> {
+                cases.add(test);
+                if (cases.size() <= REWRITES_MAX) {
+                    write(
+                            command,
+                            began,
+                            Stream.concat(cases.stream(), Stream.of(stopped)).toList());
+                }
+            });
         } catch (IOException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse(e.toString());
             cases.add(error(command, "The command failed: " + Secrets.mask(reason)));
