@@ -470,4 +470,16 @@ class LauncherTest {
         assertThat(checkout.javaArguments()).contains("-Dfaultline.commit=abc123 ");
         assertThat(checkout.builds()).hasSize(1);
     }
+
+    @Test
+    void a_high_rate_in_a_file_keeps_the_full_compiler() throws Exception {
+        Checkout checkout = Checkout.onLinux(folder);
+        Path file = Files.writeString(folder.resolve("tests.yaml"), "tests: {a: {rate: 500, seed: 1234}}");
+        said(checkout.start(own(checkout), "run", file.toString()));
+        assertThat(checkout.javaArguments()).contains("FreqInlineSize");
+
+        Files.writeString(file, "tests: {a: {rate: 5000}}");
+        said(checkout.start(own(checkout), "run", file.toString()));
+        assertThat(checkout.javaArguments()).doesNotContain("FreqInlineSize");
+    }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.harness.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.io.ByteArrayInputStream;
@@ -127,7 +126,7 @@ final class PemFiles {
             throw new IllegalArgumentException(file + " does not exist or is not a file");
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(BYTES_MAX), ISO_8859_1);
+            return TextFiles.decodeLeniently(in.readNBytes(BYTES_MAX));
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read", e);
         }

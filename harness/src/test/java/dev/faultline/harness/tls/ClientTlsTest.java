@@ -10,6 +10,7 @@ import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.tls.internal.Authority;
 import dev.faultline.harness.tls.internal.Issued;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -73,7 +74,7 @@ class ClientTlsTest {
     }
 
     @Test
-    void keys_are_read_in_the_current_and_the_older_format_and_are_masked() throws IOException {
+    void keys_are_read_in_the_current_and_the_older_format_also_in_utf_16_and_are_masked() throws IOException {
         Issued client = AUTHORITY.issue("client", List.of());
         Path certificate = Files.writeString(folder.resolve("both.pem"), client.certificatePem() + client.keyPem());
         String older = Base64.getMimeEncoder()
@@ -82,8 +83,10 @@ class ClientTlsTest {
                         .getOctets());
         Path olderKey = Files.writeString(
                 folder.resolve("older.key"),
-                "-----BEGIN EC PRIVATE KEY-----\r\n" + older + "\r\n-----END EC PRIVATE KEY-----");
-        ClientTls trusting = ClientTls.trusting(Files.writeString(folder.resolve("ca.pem"), AUTHORITY.pem()));
+                "-----BEGIN EC PRIVATE KEY-----\r\n" + older + "\r\n-----END EC PRIVATE KEY-----",
+                StandardCharsets.UTF_16);
+        ClientTls trusting = ClientTls.trusting(
+                Files.writeString(folder.resolve("ca.pem"), AUTHORITY.pem(), StandardCharsets.UTF_16LE));
 
         for (Path key : List.of(certificate, olderKey)) {
             assertThat(trusting.presenting(certificate, key)

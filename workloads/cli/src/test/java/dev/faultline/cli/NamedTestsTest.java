@@ -62,15 +62,19 @@ class NamedTestsTest {
         String again = "run " + file + " too-slow --seed 1";
 
         assertThat(printed(1, "run", file, "--junit=" + folder.resolve("junit.xml")))
+                .containsOnlyOnce(again)
+                .doesNotContainPattern("again: .*--system")
                 .containsSubsequence(
                         "FAILED  INVALID  too-slow",
                         "symptom: \"objectives: p50<1us\"",
-                        again,
                         "ok      VALID    sound",
                         "ok      INVALID  control",
                         "ok      INVALID  muted",
                         "(ticket 12) still appears");
-        assertThat(folder.resolve("junit.xml")).content().contains("name=\"too-slow\"", "tests=\"4\" failures=\"1\"");
+        assertThat(folder.resolve("junit.xml"))
+                .content()
+                .contains("name=\"too-slow\"", "tests=\"4\" failures=\"1\"")
+                .containsPattern("<failure [^>]*>INVALID objective");
         assertThat(printed(1, "nightly", file)).contains(again, "1 failed, 3 passed");
 
         List<DynamicTest> tests = NamedTests.in(file, folder);

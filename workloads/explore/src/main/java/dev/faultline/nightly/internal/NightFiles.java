@@ -53,7 +53,7 @@ public final class NightFiles {
     private final Set<Ran> recorded = Collections.newSetFromMap(new IdentityHashMap<>());
     private final @Nullable Night before;
     private final TestHistory earlier;
-    private final List<TestResult> newFailuresOfOtherJobs;
+    private final List<TestResult> failuresOfOtherJobs;
 
     /** What a test runs on, and which of its symptoms are muted. */
     public record Subject(SystemUnderTest system, KnownBugs known) {}
@@ -81,23 +81,21 @@ public final class NightFiles {
         Instant tonight = Instant.parse(planned.began()).minus(NIGHT);
         this.earlier = TestHistory.read(results);
         this.before = previous(earlier, tonight);
-        this.newFailuresOfOtherJobs = onlyNew
-                ? planned.tests().stream()
-                        .flatMap(test -> newFailures(test, tonight))
-                        .toList()
-                : List.of();
+        this.failuresOfOtherJobs = planned.tests().stream()
+                .flatMap(test -> failuresSince(test, tonight)
+                        .filter(result -> !onlyNew || before == null || !before.knows(test, outcome(result))))
+                .toList();
     }
 
     /** A job that tests another commit may have the fix, so it does not inherit a failure. */
-    private Stream<TestResult> newFailures(Tested test, Instant since) {
+    private Stream<TestResult> failuresSince(Tested test, Instant since) {
         return failures(
                         test,
                         track -> nights(track)
                                 .filter(job -> job.began().isAfter(since))
                                 .toList())
                 .filter(result -> Objects.equals(
-                        result.commit(), recorder.commit(subject(test).system())))
-                .filter(result -> before == null || !before.knows(test, outcome(result)));
+                        result.commit(), recorder.commit(subject(test).system())));
     }
 
     private Stream<TestResult> failures(Tested test, Function<TestTrack, List<Session>> jobs) {
@@ -110,9 +108,9 @@ public final class NightFiles {
         return Objects.requireNonNull(subjects.get(test.test()));
     }
 
-    /** The new failures that earlier jobs of this night found. Passing with other seeds does not undo them. */
-    public List<TestResult> newFailuresOfOtherJobs() {
-        return newFailuresOfOtherJobs;
+    /** The failures that count among those of this night's earlier jobs. Passing with other seeds does not undo them. */
+    public List<TestResult> failuresOfOtherJobs() {
+        return failuresOfOtherJobs;
     }
 
     /** The tests that have not failed in this command, but in another job of this night or, if they did not run, in their last night. */
@@ -121,7 +119,7 @@ public final class NightFiles {
                 .filter(test -> !test.failed())
                 .flatMap(test -> (test.runs().isEmpty()
                                 ? failures(test, track -> lastNight(track, Instant.MAX))
-                                : newFailuresOfOtherJobs.stream()
+                                : failuresOfOtherJobs.stream()
                                         .filter(result -> result.test().equals(test.test())))
                         .limit(1))
                 .map(result -> TestCase.of(

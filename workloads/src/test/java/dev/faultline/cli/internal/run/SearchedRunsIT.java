@@ -102,7 +102,7 @@ class SearchedRunsIT {
         StopCondition until = new StopCondition(2, null, StopCondition.NEVER, outcome -> false);
         Console console = new Console(new PrintStream(OutputStream.nullOutputStream()), false);
         List<Outcome> outcomes = new RunsInTurn(new SimulationProvider(), "sim", results, false, until, search, console)
-                .execute(search.tests(), ExitCode.VALID, false);
+                .execute(search.tests(), ExitCode.VALID, run -> run);
         assertThat(outcomes)
                 .hasSize(2)
                 .allSatisfy(outcome -> assertThat(outcome.folder()).exists());

@@ -83,9 +83,7 @@ public final class NamedRuns {
                 run.asJson,
                 run.notes,
                 test.knownBugs(),
-                outcome -> name.equals(test.name())
-                        ? test.command(outcome.seed(), run.options.classPath)
-                        : outcome.command());
+                (seed, stored) -> name.equals(test.name()) ? test.command(seed, run.options.classPath) : stored);
     }
 
     private static void printTable(List<TestCase> tests, Console console) {
@@ -94,11 +92,10 @@ public final class NamedRuns {
             console.line(String.format(
                     "  %-6s  %-7s  %s",
                     passed ? "ok" : "FAILED", test.headline().split(" ", 2)[0], test.name()));
-            if (!passed && !test.command().isEmpty()) {
+            if (!passed) {
                 test.details().stream()
                         .filter(line -> line.startsWith(RunResults.SYMPTOM))
                         .forEach(line -> console.line("          " + line));
-                console.command("          again: " + test.command());
             }
         }
     }

@@ -350,7 +350,7 @@ public final class NightlyCommand implements Callable<Integer> {
             return ExitCode.UNKNOWN;
         }
         int worst = ExitCode.VALID;
-        for (TestResult earlier : files.newFailuresOfOtherJobs()) {
+        for (TestResult earlier : files.failuresOfOtherJobs()) {
             worst = ExitCode.worst(worst, earlier.kind().isConclusive() ? ExitCode.INVALID : ExitCode.UNKNOWN);
         }
         for (Tested test : night.tests()) {

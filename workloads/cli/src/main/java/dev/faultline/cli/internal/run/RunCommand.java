@@ -167,7 +167,7 @@ public final class RunCommand implements Callable<Integer> {
                     asJson,
                     notes,
                     KnownBugs.NONE,
-                    Outcome::command);
+                    (seed, stored) -> stored);
             int code = execute(options.seed());
             warning.ifPresent(console()::sentence); // The first one has scrolled away by now.
             return code;
@@ -320,7 +320,7 @@ public final class RunCommand implements Callable<Integer> {
                         runs.until(expected, outcome -> !reported.isMuted(outcome)),
                         watch,
                         console)
-                .execute(tests, codeOfOthers, embedded);
+                .execute(tests, codeOfOthers, run -> (embedded ? run.embedded() : run).repeatedBy(reported.again()));
         if (runs.areMany()) {
             console.line("");
             RunsInTurn.lines(outcomes).forEach(console::line);

@@ -14,15 +14,15 @@ import dev.faultline.sweep.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Hands the outcomes of {@code run} to the test history, the CI reports and {@code --json}.
  *
  * @param notes sentences about all runs
- * @param again the command that repeats a run
+ * @param again the command that repeats a run, from its seed and its stored command
  */
 record RunResults(
         String name,
@@ -30,8 +30,9 @@ record RunResults(
         boolean asJson,
         List<String> notes,
         KnownBugs known,
-        Function<Outcome, String> again) {
-    static final RunResults NONE = new RunResults("", test -> {}, false, List.of(), KnownBugs.NONE, Outcome::command);
+        BiFunction<Long, String, String> again) {
+    static final RunResults NONE =
+            new RunResults("", test -> {}, false, List.of(), KnownBugs.NONE, (seed, stored) -> stored);
     static final String SYMPTOM = "symptom: ";
 
     boolean isMuted(Outcome outcome) {
@@ -43,7 +44,8 @@ record RunResults(
     /** @param counts whether the outcome affects the exit code */
     void add(Test test, Outcome outcome, boolean counts, Path results) {
         VerdictKind expected = isMuted(outcome) ? outcome.kind() : VerdictKind.expected(test.expect());
-        RunResult result = new RunResult(outcome, expected, ResultsOption.addedTo(again.apply(outcome), results));
+        RunResult result = new RunResult(
+                outcome, expected, ResultsOption.addedTo(again.apply(outcome.seed(), outcome.command()), results));
         List<String> details = new ArrayList<>(notes);
         for (String symptom : OutcomeSymptoms.of(outcome, known)) {
             String reason = known.reasons().get(symptom);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * Executes tests one after another, and prints each like a single run.
@@ -36,9 +37,10 @@ record RunsInTurn(
      * Returns the outcomes in order. The caller has printed the first headline.
      *
      * @param codeOfOthers what the command's other tests contribute to the exit code after a signal
-     * @param embedded see {@link SingleRun#embedded}
+     * @param setUp configures each run
      */
-    List<Outcome> execute(Iterator<Test> tests, int codeOfOthers, boolean embedded) throws InterruptedException {
+    List<Outcome> execute(Iterator<Test> tests, int codeOfOthers, UnaryOperator<SingleRun> setUp)
+            throws InterruptedException {
         long began = CLOCK.nanos();
         List<Outcome> outcomes = new ArrayList<>();
         int worst = codeOfOthers;
@@ -50,7 +52,7 @@ record RunsInTurn(
             }
             // If a signal ends the process during this run, the runs after it are missing.
             boolean last = outcomes.size() + 1 == until.runs();
-            Outcome outcome = execute(test, last ? worst : ExitCode.worst(worst, ExitCode.UNKNOWN), embedded);
+            Outcome outcome = execute(test, last ? worst : ExitCode.worst(worst, ExitCode.UNKNOWN), setUp);
             worst = ExitCode.worst(worst, ExitCode.of(outcome.verdict(), test.expect()));
             failed += until.failure().test(outcome) ? 1 : 0;
             outcomes.add(outcome);
@@ -58,10 +60,10 @@ record RunsInTurn(
         return outcomes;
     }
 
-    private Outcome execute(Test test, int soFar, boolean embedded) throws InterruptedException {
+    private Outcome execute(Test test, int soFar, UnaryOperator<SingleRun> setUp) throws InterruptedException {
         long began = CLOCK.nanos();
         SingleRun run = new SingleRun(test, provider, results, leaveRunning, soFar, console);
-        VerdictRecord verdict = (embedded ? run.embedded() : run).execute();
+        VerdictRecord verdict = setUp.apply(run).execute();
         RunFolder folder = new RunFolder(run.folder().orElseThrow());
         Outcome outcome = Outcome.of(test, verdict, seconds(began)).keptIn(folder.path());
         watch.over(test, folder, outcome);

@@ -15,6 +15,7 @@ import dev.faultline.replay.ExplainedFailures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class SingleRun {
     private final boolean leaveRunning;
     private final int soFar;
     private final Console console;
+    private String command;
     private boolean endsTheProcess = true;
     private boolean redirectsLog = true;
     private volatile int exitCode = ExitCode.CRASHED;
@@ -39,6 +41,13 @@ final class SingleRun {
         this.leaveRunning = leaveRunning;
         this.soFar = soFar;
         this.console = console;
+        this.command = test.command();
+    }
+
+    /** Prints another command for repeating the run, which follows from the seed and the stored command. */
+    SingleRun repeatedBy(BiFunction<Long, String, String> again) {
+        command = again.apply(test.seed().value(), command);
+        return this;
     }
 
     /** Leaves the exit code after a signal to the caller, which has more to do then. */
@@ -62,7 +71,7 @@ final class SingleRun {
         }
         console.again();
         Consumer<VerdictRecord> print = verdict -> {
-            Telling.verdict(console, test, executor.folder(), verdict, ResultsOption.addedTo(test.command(), results));
+            Telling.verdict(console, test, executor.folder(), verdict, ResultsOption.addedTo(command, results));
             exitCode = ExitCode.of(verdict.verdict(), test.expect());
         };
         try {

@@ -53,6 +53,7 @@ class NightlyHistoryTest {
     @TempDir
     Path folder;
 
+    private String failOn = "new";
     private Runnable betweenRuns = () -> {};
 
     /** Each run takes ten seconds on this clock, so the budget decides the number of runs exactly. */
@@ -274,7 +275,7 @@ class NightlyHistoryTest {
         command.clock = new RunClock(results, Instant.parse("2026-03-" + time + ":00Z"), betweenRuns);
         command.environment = Map.of("FAULTLINE_COMMIT", commit);
         List<String> words = new ArrayList<>(
-                List.of(file.toString(), "--budget=10", "--seed=1", "--fail-on=new", "--results=" + results));
+                List.of(file.toString(), "--budget=10", "--seed=1", "--fail-on=" + failOn, "--results=" + results));
         words.addAll(List.of(before));
         words.add("orders");
         return new CommandLine(command).execute(words.toArray(String[]::new));
@@ -326,5 +327,14 @@ class NightlyHistoryTest {
                 .content()
                 .contains("## Still failing\n\n- `orders` INVALID set: unexpected");
         assertThat(folder.resolve("nightly/junit.xml")).content().contains("failures=\"1\"");
+    }
+
+    @Test
+    void under_fail_on_any_a_lucky_rerun_does_not_hide_an_ongoing_failure() throws IOException {
+        failOn = "any";
+        assertThat(job("01T01:00", "c1", 'u', folder)).isOne();
+        assertThat(job("02T01:00", "c1", 'u', folder)).isOne();
+        assertThat(job("02T02:00", "c1", '.', folder)).as("a lucky rerun").isOne();
+        assertThat(job("02T03:00", "c2", '.', folder)).as("another commit").isZero();
     }
 }
