@@ -29,6 +29,22 @@ jobs:
         with:
           name: reports
 
+  newest:
+    name: verify on the newest Ubuntu, with its Docker and JDK 25
+    runs-on: ubuntu-26.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
+        with:
+          java: '25'
+      - name: Run the linters, and the smoke and regular tests
+        run: .ci/as-root ./faultline verify --required
+      - uses: ./.github/actions/reports
+        if: always()
+        with:
+          name: newest
+
   changes:
     runs-on: ubuntu-24.04
     timeout-minutes: 10

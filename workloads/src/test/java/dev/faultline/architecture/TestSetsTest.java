@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestSetsTest {
     private static final Pattern SLOW = annotation("Tag\\(\"slow\"\\)");
     private static final Pattern TEST = annotation("(Test|ParameterizedTest|TestFactory|RepeatedTest|ChaosTest)\\b");
-    private static final Pattern SWITCH =
-            annotation("(Disabled\\b|(En|Dis)abledIf(System|Environment)|Tag\\((?!\"(gate|slow|release|systems)\"))");
+    private static final Pattern SWITCH = annotation(
+            "(Disabled\\b|(En|Dis)abledIf(System|Environment)|Tag\\((?!\"(cgroups|gate|slow|release|systems)\"))");
     private static final Pattern TEXT_BLOCK = Pattern.compile("(?s)\"{3}.*?\"{3}");
 
     private record Source(Path file, String text, boolean hasFailsafe) {

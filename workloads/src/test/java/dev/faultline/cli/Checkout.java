@@ -81,6 +81,7 @@ final class Checkout {
             [ ! -e '%1$s/findings' ] || { cat '%1$s/findings'; exit 1; }
             """.formatted(top));
         script("chromium", "");
+        script("docker", "echo 28.0.4 2");
         Files.writeString(top.resolve("workloads/pom.xml"), "<project/>");
         Files.writeString(source(), "one");
         for (String tool : COMMON) {
@@ -137,11 +138,11 @@ final class Checkout {
         Files.createSymbolicLink(bin.resolve(tool), real(tool));
     }
 
-    private void script(String name, String text) throws IOException {
+    void script(String name, String text) throws IOException {
         script(bin.resolve(name), text);
     }
 
-    private static void script(Path file, String text) throws IOException {
+    static void script(Path file, String text) throws IOException {
         Files.writeString(file, "#!/bin/sh\n" + text);
         if (!file.toFile().setExecutable(true)) {
             throw new IOException("cannot make " + file + " executable");

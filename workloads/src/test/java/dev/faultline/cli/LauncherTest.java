@@ -165,6 +165,8 @@ class LauncherTest {
                 "verify --systems ./compose.yaml",
                 "test --shard 1",
                 "test --release",
+                "test --current-engine",
+                "verify --current-engine -Dgroups=slow",
                 "lint --shard 1",
                 "lint --required",
                 "verify --release -Dfaultline.rows=etcd",
@@ -275,8 +277,9 @@ class LauncherTest {
         String third = commit(checkout);
 
         assertThat(acceptedCommits(checkout, "verify --release")).containsExactly(third);
-        assertThat(checkout.steps().subList(1, 4))
+        assertThat(checkout.steps().subList(1, 5))
                 .satisfiesExactly(
+                        step -> assertThat(step).isEqualTo("provision"),
                         step -> assertThat(step).isEqualTo("provision --all"),
                         step -> assertThat(step).contains("-Dit.test=ReleaseImagesIT"),
                         step -> assertThat(step).contains("-Dgroups=release"));

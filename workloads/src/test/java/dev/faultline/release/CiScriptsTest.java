@@ -60,7 +60,7 @@ class CiScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"test --required", "lint", "verify --required --only-suites"})
+    @ValueSource(strings = {"test --required", "lint", "verify --required --only-suites --current-engine"})
     void the_run_fails_with_each_of_its_commands(String command) throws Exception {
         standIn("faultline", "[ \"$*\" != '" + command + "' ] || exit 3");
         shell(".ci/run").exitsWith(3);

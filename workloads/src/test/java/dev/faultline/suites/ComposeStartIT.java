@@ -56,6 +56,12 @@ class ComposeStartIT {
     }
 
     @Test
+    void a_listener_on_loopback_alone_is_not_ready() throws IOException, InterruptedException {
+        assertThat(failedStart("db: {image: IMAGE, entrypoint: [etcd, --data-dir, /tmp/data]}", "starts-within: 5s"))
+                .contains("not ready on n1 (port 2379 is open only on loopback");
+    }
+
+    @Test
     void a_closed_port_is_named_when_the_time_that_the_user_set_is_over() throws IOException, InterruptedException {
         assertThat(failedStart("db: {image: IMAGE, entrypoint: [sleep, infinity]}", "starts-within: 1s"))
                 .contains("store did not come up within 1 s (x-faultline.starts-within sets this limit):"

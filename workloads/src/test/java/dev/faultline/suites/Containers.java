@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.run.Console;
+import dev.faultline.nodeimage.provision.Images;
 import dev.faultline.nodeimage.provision.Provisioner;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +19,15 @@ final class Containers implements BeforeAllCallback {
     /** An image that has etcd, among other things: that of nodes. */
     static String imageWithEtcd() {
         return DockerSource.images(List.of(), new Console(System.out, false)).node();
+    }
+
+    /** The Debian image below the node image. */
+    static String baseImage() {
+        Images images = DockerSource.images(List.of(), new Console(System.out, false));
+        return images.ids().keySet().stream()
+                .filter(image -> !image.equals(images.node()) && !image.equals(images.toxiproxy()))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a newcomer runs first. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Isolated("it counts operations")
 @Tag("slow")
 class DemoIT {

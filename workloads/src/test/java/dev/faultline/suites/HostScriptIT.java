@@ -96,7 +96,7 @@ class HostScriptIT {
     }
 
     private static void lend(String first) throws Exception {
-        lend("--init", Containers.imageWithEtcd(), "exec sleep infinity", first + "\n" + CLAIM);
+        lend("--init --cgroupns host", Containers.imageWithEtcd(), "exec sleep infinity", first + "\n" + CLAIM);
     }
 
     private static void lend(String options, String image, String boot, String claim) throws Exception {
@@ -307,7 +307,8 @@ class HostScriptIT {
     /** A cut that rules prove would cut nothing there. */
     @Test
     void members_who_know_each_other_by_ipv6_are_named_and_ipv6_is_closed_to_all_others() throws Exception {
-        on("ip -6 addr add fd00::1/64 dev eth0 nodad");
+        // Docker 28 turns IPv6 off on eth0 if its network has none.
+        assertThat(on("ip -6 addr add fd00::1/64 dev lo nodad")).isEmpty();
         on("pkill -x database; until ! pidof database writer; do sleep 0.1; done");
         docker("exec", "-d", NAME, "perl", "-e", """
             use Socket qw(:all);

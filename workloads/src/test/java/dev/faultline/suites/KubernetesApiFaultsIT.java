@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The faults of the Kubernetes API. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Isolated
 @Order(TestKubernetes.LAST)

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The examples of autoscaling and task scheduling, with the commands of the manual. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Isolated
 @Order(TestKubernetes.LAST)

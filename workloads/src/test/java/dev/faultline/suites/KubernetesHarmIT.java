@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ways in which a run could leave an attached workload broken. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Tag("release")
 @Isolated

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Three etcd pods on a local Kubernetes cluster of one node. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Isolated
 @Order(TestKubernetes.LAST)
 class KubernetesIT {

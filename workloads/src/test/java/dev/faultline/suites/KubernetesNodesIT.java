@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Faults that need several nodes. This suite replaces the shared cluster by one with a control plane and two other nodes. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Isolated
 @Order(TestKubernetes.LAST + 1)

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Pressure and disk faults on Kubernetes. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Isolated
 @Order(TestKubernetes.LAST)

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The guards for a shared Kubernetes cluster. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Tag("release")
 @Isolated

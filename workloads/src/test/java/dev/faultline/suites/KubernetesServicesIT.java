@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs from Java, on etcd pods that reach each other only through Services, one for each pod. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Isolated
 @Order(TestKubernetes.LAST)
 @Tag("slow")

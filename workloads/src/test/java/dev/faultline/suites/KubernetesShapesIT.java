@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@link KubernetesNodesIT} has node failures, and {@link KubernetesSafetyIT} has deletions, evictions and rolling restarts.
  */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Isolated
 @Order(TestKubernetes.LAST)
 @Tag("slow")

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A suite as the manual shows it. It is nested so that the cluster exists before the system reads the kubeconfig. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Isolated
 @Order(TestKubernetes.LAST)
 @Tag("slow")

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Whole capacity searches on real time, which need an idle machine. */
 @ExtendWith(Containers.class)
+@Tag("cgroups")
 @Tag("slow")
 @Isolated
 class MeasuredCapacityIT {

@@ -49,6 +49,19 @@ class TableIT {
                 .filter(row -> row.note(Note.RELEASE).isPresent() || !Boolean.getBoolean("faultline.releaseSet")));
     }
 
+    static Stream<Named<Row>> slowRowsWithoutLimits() {
+        return slowRows().filter(row -> !limitsResources(row.getPayload()));
+    }
+
+    static Stream<Named<Row>> slowRowsWithLimits() {
+        return slowRows().filter(row -> limitsResources(row.getPayload()));
+    }
+
+    private static boolean limitsResources(Row row) {
+        return row.values("--faults").stream()
+                .anyMatch(kinds -> kinds.contains("pressure") || kinds.contains("restart"));
+    }
+
     private static Stream<Named<Row>> selected(Stream<Row> rows) {
         String text = System.getProperty("faultline.rows", "");
         assertThat(Table.rows())
@@ -63,7 +76,7 @@ class TableIT {
         return row.inBuild().orElse(row).line().text();
     }
 
-    // A selection may leave one of the two tests without rows. TestSetsTest checks that no shard is empty.
+    // A selection may leave one of these tests without rows. TestSetsTest checks that no shard is empty.
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("regularRows")
     @Execution(ExecutionMode.CONCURRENT)
@@ -72,7 +85,7 @@ class TableIT {
     }
 
     @ParameterizedTest(name = "{0}", quoteTextArguments = false, allowZeroInvocations = true)
-    @MethodSource("slowRows")
+    @MethodSource("slowRowsWithoutLimits")
     @Execution(ExecutionMode.CONCURRENT)
     @Tag("slow")
     @Tag("release")
@@ -84,6 +97,16 @@ class TableIT {
             buildImage(fixed.get());
             check(fixed.get(), Files.createDirectory(results.resolve("fixed")));
         }
+    }
+
+    @ParameterizedTest(name = "{0}", quoteTextArguments = false, allowZeroInvocations = true)
+    @MethodSource("slowRowsWithLimits")
+    @Execution(ExecutionMode.CONCURRENT)
+    @Tag("slow")
+    @Tag("release")
+    @Tag("cgroups")
+    void a_slow_row_that_limits_resources_has_its_verdict(Row row) throws Exception {
+        a_slow_row_has_its_verdict(row);
     }
 
     /** Rows share their images, so only one builds at a time. */

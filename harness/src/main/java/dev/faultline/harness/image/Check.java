@@ -1,7 +1,6 @@
 package dev.faultline.harness.image;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.Shell;
 import java.util.Optional;
 
 /** A readiness check of the system on a node. It is called repeatedly, from any thread, and must return quickly. */
@@ -16,11 +15,18 @@ public interface Check {
         return passes(node) ? Optional.empty() : Optional.of("its check does not pass");
     }
 
-    /** Passes when a process listens on this TCP port of the node. */
+    /** Passes when a process listens on this TCP port of the node, at another address than loopback. */
     static Check listensOn(int port) {
         return explaining(node -> {
-            Shell.Result listeners = node.shell().exec("ss", "-Hltn", "sport = :" + port);
-            return listeners.orThrow().isBlank() ? Optional.of("nothing listens on port " + port) : Optional.empty();
+            String listeners =
+                    node.shell().exec("ss", "-Hltn", "sport = :" + port).orThrow();
+            if (listeners.isBlank()) {
+                return Optional.of("nothing listens on port " + port);
+            }
+            // Some images, such as MongoDB's, initialize their data with a temporary server on loopback.
+            return listeners.strip().lines().allMatch(line -> line.matches(".*\\s(127\\.|\\[::1]|\\[::ffff:127\\.).*"))
+                    ? Optional.of("port " + port + " is open only on loopback, which clients cannot reach")
+                    : Optional.empty();
         });
     }
 

@@ -104,6 +104,14 @@ class ImageFaultsIT {
                 : shape.name().startsWith(named));
     }
 
+    static Stream<FaultShape> regularShapesWithoutPressure() {
+        return regularShapes().filter(shape -> !shape.kind().name().equals("pressure"));
+    }
+
+    static Stream<FaultShape> regularPressure() {
+        return regularShapes().filter(shape -> shape.kind().name().equals("pressure"));
+    }
+
     static Stream<FaultShape> otherShapes() {
         Set<String> kinds = new HashSet<>();
         return shapes().filter(shape -> !kinds.add(shape.kind().name()));
@@ -112,13 +120,22 @@ class ImageFaultsIT {
     @ParameterizedTest
     @MethodSource("otherShapes")
     @Tag("slow")
+    @Tag("cgroups")
     void every_other_shape_is_proved_and_gone(FaultShape shape) throws Exception {
         every_fault_is_proved_and_gone(shape);
     }
 
-    @ParameterizedTest
-    @MethodSource("regularShapes")
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("regularPressure")
+    @Tag("cgroups")
     @Order(1)
+    void pressure_is_proved_and_gone(FaultShape shape) throws Exception {
+        every_fault_is_proved_and_gone(shape);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("regularShapesWithoutPressure")
+    @Order(2)
     void every_fault_is_proved_and_gone(FaultShape shape) throws Exception {
         List<String> nodes = cluster.names();
         Fault fault = shape.kind()

@@ -262,6 +262,7 @@ final class Containers {
         InspectImageResponse inspected = client.inspectImageCmd(image).exec();
         facts.put(key, image);
         facts.put(key + ".id", String.valueOf(inspected.getId()));
+        facts.put(key + ".content", GuestImages.content(inspected));
         Collection<String> digests = inspected.getRepoDigests() == null ? List.of() : inspected.getRepoDigests();
         digests.stream().findFirst().ifPresent(digest -> facts.put(key + ".digest", digest));
     }

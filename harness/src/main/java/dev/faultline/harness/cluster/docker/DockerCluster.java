@@ -1,5 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
+import com.github.dockerjava.api.command.InspectImageResponse;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
@@ -355,7 +356,9 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
     }
 
     private void noteImage(String container, String image) {
-        String id = String.valueOf(containers.guestImages().of(image).getId());
+        InspectImageResponse inspected = containers.guestImages().of(image);
+        String id = String.valueOf(inspected.getId());
+        testedImages.put("content." + container, GuestImages.content(inspected));
         testedImages.put("container." + container, id.equals(image) ? id : id + " (" + image + ")");
     }
 

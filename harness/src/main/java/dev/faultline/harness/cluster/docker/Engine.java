@@ -23,10 +23,11 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  * labels. Faultline's containers have neither, and are removed by their run or by the next {@link Sweep}.
  */
 final class Engine {
-    /** The system property from which docker-java reads the API version. It is capped at the newest supported one. */
+    /** The system property from which docker-java reads the API version. */
     private static final String API_VERSION = "api.version";
 
-    private static final int API_MINOR_MAX = 44;
+    /** The newest version that docker-java was written for. Later ones remove fields from the replies. */
+    private static final int API_MINOR_PREFERRED = 44;
 
     private static @Nullable DockerClient client;
 
@@ -97,7 +98,7 @@ final class Engine {
             Optional<String> version = candidate.apiVersion();
             if (version.isPresent()) {
                 if (System.getProperty(API_VERSION) == null) {
-                    System.setProperty(API_VERSION, known(version.get()));
+                    System.setProperty(API_VERSION, negotiate(version.get(), candidate.minApiVersion()));
                 }
                 return TransportConfig.builder().dockerHost(candidate.uri()).build();
             }
@@ -105,9 +106,14 @@ final class Engine {
         throw noEngine(candidates, null);
     }
 
-    static String known(String version) {
-        int minor = Integer.parseInt(version.substring(version.indexOf('.') + 1));
-        return "1." + Math.min(minor, API_MINOR_MAX);
+    /** The version in the daemon's range that is closest to the preferred one. */
+    static String negotiate(String newest, Optional<String> oldest) {
+        int accepted = Math.max(API_MINOR_PREFERRED, oldest.map(Engine::minor).orElse(0));
+        return "1." + Math.min(minor(newest), accepted);
+    }
+
+    private static int minor(String version) {
+        return Integer.parseInt(version.substring(version.indexOf('.') + 1));
     }
 
     private static ProviderException noEngine(List<EngineAddress> candidates, @Nullable Throwable cause) {

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  */
 record EngineAddress(URI uri, Optional<Path> keys) {
     private static final Pattern API_VERSION = Pattern.compile("(?im)^Api-Version: *(\\d+)\\.(\\d+)");
+    private static final Pattern MIN_API_VERSION = Pattern.compile("\"MinAPIVersion\": *\"(\\d+)\\.(\\d+)");
     private static final int SECONDS_MAX = 5;
 
     EngineAddress(URI uri) {
@@ -97,11 +98,20 @@ record EngineAddress(URI uri, Optional<Path> keys) {
 
     /** The newest API version that the daemon supports, such as {@code 1.41}; empty if no daemon responds. */
     Optional<String> apiVersion() {
+        return version("/_ping", API_VERSION);
+    }
+
+    /** The oldest API version that the daemon accepts; empty if it does not say. */
+    Optional<String> minApiVersion() {
+        return version("/version", MIN_API_VERSION);
+    }
+
+    private Optional<String> version(String path, Pattern pattern) {
         // Use a thread, because a channel has no timeout and the listener may never respond.
-        FutureTask<String> answer = new FutureTask<>(this::ping);
+        FutureTask<String> answer = new FutureTask<>(() -> get(path));
         Daemons.create("faultline-engine-ping", answer).start();
         try {
-            Matcher version = API_VERSION.matcher(answer.get(SECONDS_MAX, TimeUnit.SECONDS));
+            Matcher version = pattern.matcher(answer.get(SECONDS_MAX, TimeUnit.SECONDS));
             return version.find() ? Optional.of(version.group(1) + "." + version.group(2)) : Optional.empty();
         } catch (ExecutionException e) {
             return Optional.empty();
@@ -115,9 +125,9 @@ record EngineAddress(URI uri, Optional<Path> keys) {
         }
     }
 
-    private String ping() throws IOException {
+    private String get(String path) throws IOException {
         try (SocketChannel channel = open()) {
-            String request = "GET /_ping HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n";
+            String request = "GET " + path + " HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n";
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
             ByteArrayOutputStream answer = new ByteArrayOutputStream();
             ByteBuffer buffer = ByteBuffer.allocate(4096);

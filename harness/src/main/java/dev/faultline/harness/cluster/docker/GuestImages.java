@@ -9,8 +9,11 @@ import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.ResponseItem;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.Digests;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +35,19 @@ final class GuestImages {
     private static final Pattern KEPT = Pattern.compile("(?:[^/]+/)?" + REPOSITORY + ":(faultline-.+)\\.\\d+");
 
     private static final Pattern ID_OR_DIGEST = Pattern.compile("(sha256:)?[0-9a-f]{4,64}|.+@.+");
+
+    /** The settings of an image that affect its containers. Labels do not, and often hold the time of the build. */
+    private static final List<String> SETTINGS = List.of(
+            "Cmd",
+            "Entrypoint",
+            "Env",
+            "ExposedPorts",
+            "Healthcheck",
+            "Shell",
+            "StopSignal",
+            "User",
+            "Volumes",
+            "WorkingDir");
 
     private final DockerClient client;
     private final String network;
@@ -94,6 +110,19 @@ final class GuestImages {
             pull(client, image);
             return client.inspectImageCmd(image).exec();
         }
+    }
+
+    /** A digest of the image's layers and configuration. In the containerd store, even a cached build changes its ID. */
+    static String content(InspectImageResponse image) {
+        Map<String, Object> content = new TreeMap<>();
+        content.put("RootFS", String.valueOf(image.getRawValues().get("RootFS")));
+        if (image.getRawValues().get("Config") instanceof Map<?, ?> config) {
+            // Engines report an unset value as null or as an empty string, or leave it out.
+            SETTINGS.forEach(key -> content.put(key, Objects.toString(config.get(key), "")));
+        }
+        return "sha256:"
+                + HexFormat.of()
+                        .formatHex(Digests.sha256().digest(content.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void pull(DockerClient client, String image) {

@@ -15,11 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -66,8 +68,13 @@ public final class LogCheck {
                         everywhere.negate().and(fault -> fault.targets().contains(node));
                 if (faults.faults().stream().anyMatch(onlyHere)) {
                     LogPatterns own = ofSystem.apply(patterns(base, faults, everywhere.or(onlyHere)));
+                    boolean hadErrors =
+                            faults.faults().stream().anyMatch(onlyHere.and(fault -> fault.has(FaultEffect.FAILS_IO)));
+                    BitSet stops = hadErrors ? DeliberateStops.linesIn(file) : new BitSet();
+                    AtomicInteger number = new AtomicInteger();
                     // Blank lines keep the numbers of the others.
-                    lines = lines.map(line -> own.alarms(line) && !reactions.excuses(node, line) ? line : "");
+                    lines = lines.map(line -> stops.get(number.getAndIncrement()) ? "" : line)
+                            .map(line -> own.alarms(line) && !reactions.excuses(node, line) ? line : "");
                 }
                 // Logs can be larger than the heap, and the search reads each once.
                 Iterator<String> once = lines.iterator();

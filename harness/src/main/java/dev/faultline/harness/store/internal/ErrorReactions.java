@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
  * may stop at such an error, and its message need not quote the error.
  */
 public record ErrorReactions(List<Line> lines) {
-    /** An invalid memory access, a data race and damaged data are no deliberate reactions. */
+    /** An invalid memory access, exhausted memory, a data race and damaged data are no deliberate reactions. */
     private static final Pattern DEFECT =
-            Pattern.compile("(?i)runtime error|SIGSEGV|segmentation fault|got signal 11|Sanitizer|data race"
+            Pattern.compile("(?i)runtime error|SIGSEGV|segmentation fault|signal:? 11|Sanitizer|data race"
+                    + "|NullPointer|out of (?:bounds|range)|OutOfMemory|StackOverflow"
                     + "|corrupt|mismatch|does not match|inconsistency");
 
     /** One line of a node's log. Only its printable ASCII is kept, because the readers of a log decode other bytes differently. */
@@ -30,7 +31,12 @@ public record ErrorReactions(List<Line> lines) {
 
     /** Whether the node logged exactly this line as a deliberate reaction to an injected error. */
     public boolean excuses(String node, String line) {
-        return lines.contains(new Line(node, line)) && !DEFECT.matcher(line).find();
+        return lines.contains(new Line(node, line)) && !showsDefect(line);
+    }
+
+    /** Whether the line rules out that a stop was deliberate. */
+    public static boolean showsDefect(String line) {
+        return DEFECT.matcher(line).find();
     }
 
     public static ErrorReactions read(RunFolder folder) {

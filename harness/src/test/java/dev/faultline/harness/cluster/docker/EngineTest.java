@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +39,19 @@ class EngineTest {
         assertThat(versionFrom("220 mail.example.org ESMTP\r\n")).isEmpty();
     }
 
+    @Test
+    void an_engine_is_asked_for_its_oldest_api_version() throws IOException {
+        String answer =
+                "HTTP/1.1 200 OK\r\nApi-Version: 1.51\r\n\r\n{\"ApiVersion\":\"1.51\",\"MinAPIVersion\":\"1.48\"}";
+        assertThat(versionFrom(answer, EngineAddress::minApiVersion)).contains("1.48");
+    }
+
     private Optional<String> versionFrom(String answer) throws IOException {
+        return versionFrom(answer, EngineAddress::apiVersion);
+    }
+
+    private Optional<String> versionFrom(String answer, Function<EngineAddress, Optional<String>> query)
+            throws IOException {
         Path path = folder.resolve("engine.sock");
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(path));
@@ -50,7 +63,7 @@ class EngineTest {
                         return null;
                     }))
                     .start();
-            return new EngineAddress(URI.create("unix://" + path)).apiVersion();
+            return query.apply(new EngineAddress(URI.create("unix://" + path)));
         }
     }
 
@@ -163,7 +176,9 @@ class EngineTest {
 
     @Test
     void the_version_used_is_one_that_both_sides_know() {
-        assertThat(Engine.known("1.41")).isEqualTo("1.41");
-        assertThat(Engine.known("1.52")).isEqualTo("1.44");
+        assertThat(Engine.negotiate("1.41", Optional.of("1.12"))).isEqualTo("1.41");
+        assertThat(Engine.negotiate("1.52", Optional.of("1.24"))).isEqualTo("1.44");
+        assertThat(Engine.negotiate("1.52", Optional.empty())).isEqualTo("1.44");
+        assertThat(Engine.negotiate("1.56", Optional.of("1.48"))).isEqualTo("1.48");
     }
 }

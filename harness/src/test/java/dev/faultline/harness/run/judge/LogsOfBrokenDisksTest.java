@@ -116,6 +116,26 @@ class LogsOfBrokenDisksTest {
         assertThat(passes(faults("disk", "trap-full"), "n1", line, false)).isEqualTo(passes);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        full | n1 | REDIS BUG REPORT START;---;Software Failure;Replica was unable to write command to disk. | true
+        full | n2 | REDIS BUG REPORT START;---;Software Failure;Replica was unable to write command to disk. | false
+        lose | n1 | REDIS BUG REPORT START;---;Software Failure;Replica was unable to write command to disk. | false
+        full | n1 | REDIS BUG REPORT START;---;Software Failure;Unknown object type                          | false
+        full | n1 | No space left on device;;;REDIS BUG REPORT START;Redis 7.0.15 crashed by signal: 11      | false
+        eio  | n1 | terminate called after throwing an instance of X;  what(): Input/output error            | true
+        eio  | n1 | sync: Input/output error;FATAL cannot go on                                              | true
+        eio  | n1 | sync: Input/output error;FATAL cannot go on;starting;reading;FATAL cannot go on          | false
+        eio  | n1 | sync: Input/output error;panic: runtime error: invalid memory address                    | false
+        eio  | n1 | sync: Input/output error;FATAL in the writer;java.lang.NullPointerException              | false
+        eio  | n1 | sync: Input/output error;checksum mismatch in page 7                                     | false
+        """)
+    void a_deliberate_stop_may_give_its_reason_on_another_line(String shape, String node, String log, boolean passes)
+            throws IOException {
+        assertThat(passes(faults("disk", shape), node, log.replace(';', '\n'), false))
+                .isEqualTo(passes);
+    }
+
     @Test
     void a_sweep_and_the_verdict_give_a_line_the_same_symptom() throws IOException {
         String line = "  panic: no reply within 30 µs";

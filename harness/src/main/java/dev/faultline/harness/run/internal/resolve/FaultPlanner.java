@@ -3,11 +3,14 @@ package dev.faultline.harness.run.internal.resolve;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.PlanEntry;
+import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Share;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
+import dev.faultline.harness.fault.network.Cut;
+import dev.faultline.harness.net.Link;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.internal.TimeLimitException;
 import dev.faultline.harness.run.internal.settings.ExtendLoad;
@@ -17,10 +20,13 @@ import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,8 +107,27 @@ public final class FaultPlanner {
                 ? selection.possible().stream().map(aims::aim).toList()
                 : kindsOf(selection.shares(aims, new Variants()));
         selection.requireUse(Faults.names(chosen));
-        return Chosen.of(
-                FaultPlan.each(chosen, settings.get(Setting.FAULT_INTERVAL).plus(TO_RECONNECT), seed), chosen);
+        FaultPlan plan =
+                FaultPlan.each(chosen, settings.get(Setting.FAULT_INTERVAL).plus(TO_RECONNECT), seed);
+        return Chosen.of(selection.nodes() == 2 ? withoutRepeatedPartitions(plan) : plan, chosen);
+    }
+
+    /** Whatever its shape, a partition of two nodes blocks either one direction or both. */
+    private static FaultPlan withoutRepeatedPartitions(FaultPlan plan) {
+        List<String> nodes = NodeNames.of(2);
+        Set<Set<Link>> seen = new HashSet<>();
+        List<PlanEntry> kept = new ArrayList<>();
+        for (PlanEntry entry : plan.faults()) {
+            Planned fault = (Planned) entry;
+            boolean repeated = fault.ofKind().blocksLinks()
+                    && fault.resolve(nodes, nodes.get(0)) instanceof Cut cut
+                    && !seen.add(cut.links());
+            if (!repeated) {
+                kept.add(new Planned(
+                        kept.size() + 1, fault.ofKind(), fault.shape(), fault.target(), fault.hold(), fault.seed()));
+            }
+        }
+        return new FaultPlan(kept, plan.gap(), plan.patience());
     }
 
     private TargetWords aims(List<String> words) {

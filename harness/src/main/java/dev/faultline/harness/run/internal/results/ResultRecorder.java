@@ -186,25 +186,26 @@ public final class ResultRecorder {
         return metrics;
     }
 
-    /** The short ID of each service's image. A built-in system has only the image of its nodes. */
+    /** The short digest of each service's image, or its ID if the run stored none. A built-in system has only the image of its nodes. */
     public static Map<String, String> images(RunFolder run) {
         if (!Files.exists(run.test())) {
             return Map.of();
         }
         TestRecord test = Json.read(run.test(), TestRecord.class);
         Map<String, String> images = new TreeMap<>();
-        test.environment().forEach((key, value) -> {
+        Map<String, String> facts = test.environment();
+        facts.forEach((key, value) -> {
             if (key.startsWith("container.") || key.startsWith("pod.")) {
                 String node = key.substring(key.indexOf('.') + 1);
                 String service = test.topology()
                         .member(node)
                         .map(member -> member.service())
                         .orElse(node);
-                shortId(value).ifPresent(id -> images.putIfAbsent(service, id));
+                shortId(facts.getOrDefault("content." + node, value)).ifPresent(id -> images.putIfAbsent(service, id));
             }
         });
         if (images.isEmpty()) {
-            shortId(test.environment().getOrDefault("image.node.id", ""))
+            shortId(facts.getOrDefault("image.node.content", facts.getOrDefault("image.node.id", "")))
                     .ifPresent(id -> images.put(test.system(), id));
         }
         return images;

@@ -44,6 +44,13 @@ public final class VerifyCommand implements Callable<Integer> {
                     "With --release, --shard or --systems, skips the tests that have passed at this commit or a later one.")
     String since = "";
 
+    @Option(
+            names = "--current-engine",
+            description =
+                    "Starts a current Docker for the integration tests, if yours is older than 28 or uses cgroup v1."
+                            + " This needs root on Debian or Ubuntu. --release implies it.")
+    boolean currentEngine;
+
     @Option(names = "--required", description = "Fails if a test is skipped unexpectedly.")
     boolean required;
 

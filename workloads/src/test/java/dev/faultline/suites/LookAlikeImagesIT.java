@@ -1,0 +1,90 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.run.internal.results.ResultRecorder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs images that have the traits of official ones, such as entry scripts, other users, musl, or no shell. Their Dockerfile lists them. */
+@ExtendWith(Containers.class)
+@Tag("slow")
+@Tag("release")
+class LookAlikeImagesIT {
+    private static final Path STACKS = Path.of("src/test/resources/look-alikes");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        web      | 60 | partition@app,restart:term@web,kill@app,pause@store,clock@store,disk:lose@store
+        postgres | 50 | partition:client,kill,pause,clock,disk:lose
+        redis    | 40 | kill@replica,pause@primary,clock@replica,disk:lose@primary
+        """)
+    void a_sound_stack_is_valid_and_its_faults_are_proved(String stack, int seconds, String faults) throws Exception {
+        Harness run = validRun(
+                STACKS.resolve(stack + ".yaml"),
+                "--fault-interval 1s --fault-hold 3s --time-limit " + seconds + " --faults " + faults);
+
+        assertThat(run.faults().faults())
+                .hasSizeGreaterThanOrEqualTo(faults.split(",").length)
+                .allMatch(fault -> fault.proof() != null && fault.proof().proved());
+    }
+
+    @Test
+    void a_redis_replica_may_stop_when_its_disk_is_full() throws Exception {
+        Harness run = validRun(
+                STACKS.resolve("redis.yaml"), "--fault-interval 4s --time-limit 14 --faults disk:full@replica");
+
+        assertThat(run.storedText()).contains("REDIS BUG REPORT START", "unable to write command to disk");
+    }
+
+    /** The setup step fails if it runs before the real server listens. */
+    @Test
+    void a_temporary_server_on_loopback_is_waited_out() throws Exception {
+        Harness run = validRun(STACKS.resolve("loopback-first.yaml"), "--time-limit 3 --faults none");
+
+        assertThat(run.verdict().sentence()).containsPattern("^(\\d+) of \\1 operations succeeded");
+    }
+
+    @Test
+    void an_image_changes_only_with_its_layers_or_its_configuration() throws Exception {
+        String first = recordedImage("LABEL built=monday");
+
+        assertThat(recordedImage("LABEL built=tuesday")).isEqualTo(first);
+        assertThat(recordedImage("STOPSIGNAL SIGINT")).isNotEqualTo(first);
+        assertThat(recordedImage("COPY compose.yaml /")).isNotEqualTo(first);
+    }
+
+    private String recordedImage(String instruction) throws Exception {
+        Path project = Files.createDirectories(folder.resolve("look-alike-rebuilt"));
+        Files.writeString(project.resolve("Dockerfile"), "FROM " + Containers.imageWithEtcd() + "\n" + instruction);
+        Path file = Files.writeString(project.resolve("compose.yaml"), """
+            services:
+              db:
+                build: .
+                entrypoint: etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://db:2379
+            x-faultline: {client: 'etcd://{host}:{port}', port: 2379}
+            """);
+        return ResultRecorder.images(
+                        validRun(file, "--time-limit 2 --faults none").folder())
+                .get("db");
+    }
+
+    private Harness validRun(Path file, String options) throws Exception {
+        Harness run = Harness.start(
+                Files.createTempDirectory(folder, "results"),
+                Map.of("BASE", Containers.baseImage()),
+                ("run --workload set --rate 10 --seed 1 --system " + file + " " + options).split(" "));
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        return run;
+    }
+}
