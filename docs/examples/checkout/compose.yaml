@@ -27,4 +27,5 @@ x-faultline:
       in: payments
       run: sqlite3 db 'select order_id, count(*) from charges group by 1 having count(*) > 1'
       expect: no-output
+      control: sqlite3 db 'insert into charges select null, order_id from charges'
     orders exist: {when: sometimes, request: GET /orders, expect: has /0}

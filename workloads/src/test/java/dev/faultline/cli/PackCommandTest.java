@@ -170,6 +170,9 @@ class PackCommandTest {
         List<String> pack = new ArrayList<>(Background.faultline());
         pack.addAll(List.of("pack", "results/latest", "--include=db.conf", "--output=" + zip));
 
+        Finished.of(project, Map.of(), pack).exitsWith(254);
+        assertThat(zip).doesNotExist();
+        pack.add("--allow-secrets");
         assertThat(Finished.of(project, Map.of(), pack).exitsWith(0).lines())
                 .filteredOn(line -> line.startsWith("  warning"))
                 .containsExactly(

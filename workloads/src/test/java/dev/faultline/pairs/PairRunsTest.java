@@ -90,7 +90,7 @@ class PairRunsTest {
         VerdictRecord.Reason cause =
                 new VerdictRecord.Reason("no-progress", "unlike F1", "", "service", null, "F3", null);
         ClaimRecord claim =
-                new ClaimRecord("service", "", ClaimRecord.State.NOT_SHOWN, List.of(), List.of(), List.of());
+                new ClaimRecord("service", "", ClaimRecord.State.NOT_SHOWN, List.of(), List.of(), List.of(), List.of());
         VerdictRecord verdict = new VerdictRecord(
                 "unknown",
                 "",

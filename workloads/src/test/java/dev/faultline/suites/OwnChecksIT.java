@@ -7,6 +7,7 @@ import dev.faultline.cli.Terminal;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.run.Console;
+import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.Symptoms;
@@ -62,6 +63,9 @@ class OwnChecksIT {
         Harness broken = run(1, settings, PAUSE);
 
         assertThat(sound.verdict().sentence()).contains("\"no double charge\", \"orders exist\" held");
+        assertThat(sound.verdict().claims())
+                .flatExtracting(ClaimRecord::seenToFail)
+                .containsExactly("no double charge");
         assertThat(Symptoms.of(broken.verdict())).containsExactly("checks: \"no double charge\"");
         assertThat(broken.folder().report()).content().contains("class=\"at to cf\"", "traffic of shoppers");
         String stored = Files.readString(CheckRecord.in(broken.folder()));
@@ -192,5 +196,28 @@ class OwnChecksIT {
                 """, "--faults=kill@payments", SHORT_WAITS);
 
         assertThat(run.verdict().sentence()).contains("\"hangs\" gave no answer after the recovery", "within 3 s");
+    }
+
+    @Test
+    void a_misspelled_value_and_a_load_that_cannot_fail_are_unknown() throws IOException, InterruptedException {
+        Harness run = run(2, """
+                x-faultline:
+                  load:
+                    shoppers:
+                      in: tests
+                      # The reply to this request of HTTP/0.9 has no status line, so only the exit code is left.
+                      run: bash -c 'exec 3<>/dev/tcp/orders/8000; printf "GET /\\n\\n" >&3; cat <&3'; true
+                  checks:
+                    reachable: {in: tests, run: "bash -c ': </dev/tcp/orders/8000'"}
+                    no refund:
+                      in: payments
+                      run: sqlite3 db "select * from charges where key = 'refnud'"
+                      expect: no-output
+                      control: sqlite3 db "insert into charges values ('refund', 0)"
+                """, "--faults=none", SHORT_WAITS);
+
+        assertThat(run.verdict().sentence())
+                .contains("\"no refund\" can fail: it stayed true", "even when the entry is cut off")
+                .doesNotContain("reachable");
     }
 }

@@ -73,7 +73,10 @@ public final class Chaos {
 
     /** Starts a test of this workload on this system, with every setting at its default. */
     public static Chaos test(SystemUnderTest system, Workload<?> workload) {
-        return new Chaos(system, workload, Chaos::execute);
+        return new Chaos(system, workload, (chaos, provider) -> {
+            ChaosRun run = chaos.execute(provider);
+            return run.test().expect() == null ? run : asExpected(run);
+        });
     }
 
     /**
@@ -85,15 +88,25 @@ public final class Chaos {
             SystemUnderTest system, Workload<S> workload, Application<S> application) {
         SharedClient client = new SharedClient(system, workload, application::start);
         return new Chaos(client.system(), workload, (chaos, provider) -> {
-            try (client) {
-                return asExpected(chaos.execute(provider));
-            }
-        });
+                    try (client) {
+                        return asExpected(chaos.execute(provider));
+                    }
+                })
+                .strictAssertions(false);
     }
 
     /** Like {@link ChaosContainers#test(Write)}, for a system that Faultline starts. */
     public static Chaos load(SystemUnderTest system, Application<Write> application) {
         return test(system, new LambdaLoad(), cluster -> application.start(cluster)::write);
+    }
+
+    /** Like {@link ChaosContainers#repeat}, for a system that Faultline starts. */
+    public static Chaos repeat(SystemUnderTest system, Application<Write> application) {
+        return load(system, application).strictAssertions(true);
+    }
+
+    Chaos strictAssertions(boolean strict) {
+        return set(Setting.STRICT_ASSERTIONS, strict);
     }
 
     /** The number of nodes, from 1 to 20. */
@@ -239,9 +252,26 @@ public final class Chaos {
         boolean holds(Cluster cluster) throws Exception;
     }
 
+    /** Code without a result. As a check, it holds unless it throws. */
+    @FunctionalInterface
+    public interface Block {
+        void run() throws Exception;
+    }
+
+    /** A {@linkplain #control(String, Block) control} that needs the nodes. */
+    @FunctionalInterface
+    public interface Control {
+        void run(Cluster cluster) throws Exception;
+    }
+
     /** Adds a {@linkplain Condition check} that must hold before the load, every two seconds during it, and after the recovery. */
     public Chaos always(String name, Callable<Boolean> condition) {
         return always(name, cluster -> condition.call());
+    }
+
+    /** Like {@link #always(String, Callable)}, for a check that only asserts. */
+    public Chaos always(String name, Block assertions) {
+        return always(name, cluster -> passes(assertions));
     }
 
     /** Like {@link #always(String, Callable)}, for a check that needs the nodes. */
@@ -254,6 +284,11 @@ public final class Chaos {
         return eventually(name, cluster -> condition.call());
     }
 
+    /** Like {@link #eventually(String, Callable)}, for a check that only asserts. */
+    public Chaos eventually(String name, Block assertions) {
+        return eventually(name, cluster -> passes(assertions));
+    }
+
     /** Like {@link #eventually(String, Callable)}, for a check that needs the nodes. */
     public Chaos eventually(String name, Condition condition) {
         return check(name, When.EVENTUALLY, condition);
@@ -264,25 +299,67 @@ public final class Chaos {
         return sometimes(name, cluster -> condition.call());
     }
 
+    /** Like {@link #sometimes(String, Callable)}, for a check that only asserts. */
+    public Chaos sometimes(String name, Block assertions) {
+        return sometimes(name, cluster -> passes(assertions));
+    }
+
     /** Like {@link #sometimes(String, Callable)}, for a check that needs the nodes. */
     public Chaos sometimes(String name, Condition condition) {
         return check(name, When.SOMETIMES, condition);
     }
 
-    private Chaos check(String name, When when, Condition condition) {
-        NamedCheck.Probe probe = (cluster, entry, timeout) -> {
+    /**
+     * Gives an {@code always} or {@code eventually} check a control, which breaks its rule on purpose after everything else.
+     * The run is UNKNOWN unless the check then turns false within the recovery time.
+     *
+     * @throws IllegalArgumentException if no such check has been added
+     */
+    public Chaos control(String check, Block control) {
+        return control(check, cluster -> control.run());
+    }
+
+    /** Like {@link #control(String, Block)}, for a control that needs the nodes. */
+    public Chaos control(String check, Control control) {
+        List<NamedCheck> checks = new ArrayList<>(settings.get(Setting.CHECKS));
+        int index = checks.stream().map(NamedCheck::name).toList().indexOf(check);
+        if (index < 0 || checks.get(index).when() == When.SOMETIMES) {
+            throw new IllegalArgumentException(
+                    "control: must name an always or eventually check that was added before it, not \"" + check + "\"");
+        }
+        NamedCheck.Probe probe = probe(cluster -> passes(() -> control.run(cluster)));
+        checks.set(index, checks.get(index).with(checks.get(index).probe(), Optional.of(probe)));
+        return set(Setting.CHECKS, checks);
+    }
+
+    /** Lets controls run on nodes that outlive the run, such as a test's own containers. The damage stays in them. */
+    public Chaos allowControls() {
+        return set(Setting.ALLOW_CONTROLS, true);
+    }
+
+    private static boolean passes(Block block) throws Exception {
+        block.run();
+        return true;
+    }
+
+    private static NamedCheck.Probe probe(Condition condition) {
+        return (cluster, entry, timeout) -> {
             try {
                 return Answer.of(condition.holds(cluster) ? Outcome.TRUE : Outcome.FALSE, "");
             } catch (AssertionError e) {
                 return Answer.of(Outcome.FALSE, Objects.requireNonNullElse(e.getMessage(), ""));
             }
         };
+    }
+
+    private Chaos check(String name, When when, Condition condition) {
         List<NamedCheck> checks = new ArrayList<>(settings.get(Setting.CHECKS));
-        checks.add(new NamedCheck(name, when, probe, NamedCheck.TIMEOUT, NamedCheck.INTERVAL, ""));
+        checks.add(new NamedCheck(
+                name, when, probe(condition), NamedCheck.TIMEOUT, NamedCheck.INTERVAL, "", Optional.empty()));
         return set(Setting.CHECKS, checks);
     }
 
-    /** The expected verdict. It is stored with the run. Unless the client is an application, the caller must assert it. */
+    /** The expected verdict. It is stored with the run, and {@link #run()} throws an {@link AssertionError} on any other. */
     public Chaos expect(String verdict) {
         return set(Setting.EXPECT, verdict);
     }

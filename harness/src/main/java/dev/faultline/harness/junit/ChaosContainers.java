@@ -64,8 +64,14 @@ public final class ChaosContainers {
 
     /**
      * Starts a test whose load is a lambda. Add its rules with {@link Chaos#always} and {@link Chaos#eventually}. The run
-     * is VALID only if a {@link Chaos#sometimes} check turns from false to true, which shows that the load did work.
+     * is VALID only if a {@link Chaos#sometimes} check turns from false to true, which shows that the load did work. An
+     * {@link AssertionError} in the load makes it INVALID, even during a fault. Any other exception is a failed request.
      */
+    public Chaos repeat(Write load) {
+        return test(load).strictAssertions(true);
+    }
+
+    /** Like {@link #repeat}, but a failed assertion counts only outside the warm-up, faults and the recovery time after them. */
     public Chaos test(Write load) {
         return test(new LambdaLoad(), load::write);
     }

@@ -105,13 +105,15 @@ public final class Runner {
         Test test = run.test;
         ClusterStage nodes = new ClusterStage(run);
         nodes.prepare();
-        List<Participant> participants = Participants.of(run);
+        List<Participant> participants = Participants.of(run, leaveRunning);
         participants.forEach(Participant::beforeCluster);
         long began = run.clock.nanos();
         Cluster cluster = nodes.create(participants);
         Deque<Runnable> cleanUp = new ArrayDeque<>();
         participants.forEach(each -> cleanUp.add(() -> each.beforeTearDown(cluster)));
         cleanUp.add(() -> inspection.accept(cluster));
+        cleanUp.add(() -> nodes.collectLogs(cluster));
+        cleanUp.add(() -> participants.forEach(Participant::afterLogs));
         cleanUp.add(() -> nodes.tearDown(cluster, leaveRunning));
         try {
             nodes.announce(cluster, began);

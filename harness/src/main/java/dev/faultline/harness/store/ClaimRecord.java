@@ -10,6 +10,7 @@ import java.util.Locale;
  * @param statement such as {@code the system returned to normal}
  * @param evidence the observations that support it; empty unless it is shown
  * @param notChecked why the claim, or a part of it, was not checked
+ * @param seenToFail the names of the user's checks that their controls made false
  */
 public record ClaimRecord(
         String code,
@@ -17,8 +18,10 @@ public record ClaimRecord(
         State state,
         List<String> evidence,
         List<String> problems,
-        List<String> notChecked) {
+        List<String> notChecked,
+        List<String> seenToFail) {
     public ClaimRecord {
+        seenToFail = seenToFail == null ? List.of() : seenToFail;
         if (code == null
                 || statement == null
                 || state == null

@@ -3,12 +3,19 @@ package dev.faultline.harness.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.client.Write;
+import dev.faultline.harness.store.ClaimRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that are lambdas, in runs on a cluster in memory. */
 class NamedChecksTest {
@@ -48,7 +55,6 @@ class NamedChecksTest {
                     assertThat(calls.incrementAndGet())
                             .withFailMessage("one is missing")
                             .isNotEqualTo(2);
-                    return true;
                 })
                 .eventually("drains", () -> false)
                 .run();
@@ -84,5 +90,62 @@ class NamedChecksTest {
         assertThatThrownBy(chaos().always("stock", () -> false)::run).hasMessageContaining("is false before any load");
         assertThatThrownBy(chaos().always("a", () -> true).sometimes("a", () -> true)::run)
                 .hasMessageContaining("different names");
+    }
+
+    @Test
+    void a_control_must_make_its_check_false_and_harms_no_other() throws Exception {
+        List<String> states = new CopyOnWriteArrayList<>();
+        ChaosRun run = chaos().always("none lost", () -> assertThat(states).doesNotContain("lost"))
+                .control("none lost", () -> states.add("lost"))
+                .eventually("misspelled", () -> !states.contains("dubble"))
+                .control("misspelled", () -> states.add("double"))
+                .always("bystander", states::isEmpty)
+                .allowControls()
+                .run();
+
+        assertThat(run.verdict().verdict()).isEqualTo("unknown");
+        assertThat(run.verdict().sentence())
+                .isEqualTo("nothing shows that the check \"misspelled\" can fail: it stayed true after its control");
+        assertThat(run.verdict().claims())
+                .flatExtracting(ClaimRecord::seenToFail)
+                .containsExactly("none lost");
+    }
+
+    @Test
+    void a_control_needs_its_check_and_nodes_that_may_be_damaged() {
+        assertThatThrownBy(chaos().always("a", () -> true).control("a", () -> {})::run)
+                .hasMessageContaining("allowControls()");
+        assertThatThrownBy(() -> chaos().sometimes("a", () -> true).control("a", () -> {}))
+                .hasMessageContaining("always or eventually");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3, invalid", "false, 3, valid", "false, 150, invalid"})
+    void only_a_strict_load_counts_an_assertion_in_the_warm_up(boolean strict, int failing, String verdict)
+            throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        Chaos.Application<Write> shop = cluster -> id -> assertThat(calls.incrementAndGet())
+                .withFailMessage("sold twice")
+                .isNotEqualTo(failing);
+        ChaosRun run = (strict ? Chaos.repeat(new Memory.System(), shop) : Chaos.load(new Memory.System(), shop))
+                .sometimes("sold", () -> calls.get() > 0)
+                .rate(500)
+                .timeLimit(Duration.ofSeconds(2))
+                .results(results)
+                .expect(verdict)
+                .run();
+
+        assertThat(run.explained())
+                .contains("sold twice", verdict.equals("valid") ? "repeat()" : "NamedChecksTest.java:");
+    }
+
+    @Test
+    @Timeout(60)
+    void a_false_check_stops_a_long_run_and_a_missed_expectation_throws() {
+        Chaos chaos = chaos().timeLimit(Duration.ofMinutes(10)).always("empty", () -> !isWritten());
+
+        assertThatThrownBy(chaos.expect("valid")::run)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("expected VALID", "\"empty\" was false");
     }
 }

@@ -48,7 +48,7 @@ class ParticipantsTest {
 
     private List<String> participants(dev.faultline.harness.run.Test test, Provider provider) {
         RunContext run = new RunContext(test, provider, new RunFolder(folder), Progress.UNHEARD, Clock.system());
-        return Participants.of(run).stream()
+        return Participants.of(run, false).stream()
                 .map(each -> each.getClass().getSimpleName())
                 .toList();
     }

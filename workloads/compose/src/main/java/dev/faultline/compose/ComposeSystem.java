@@ -156,7 +156,7 @@ public final class ComposeSystem {
                 .map(given -> written.withAssertionsIn(given.services()))
                 .orElse(written);
         FileSecrets secrets = FileSecrets.of(file, sources);
-        DeclaredChecks.requireOwnVariables(file, secrets.asWritten());
+        DeclaredChecks.requireOwnVariables(file.top(), secrets.asWritten(), file.missing());
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         settings.groups()
                 .forEach(group -> group.at()

@@ -22,15 +22,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The settings {@code checks} and {@code load}. Reading them runs no command. */
-record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, boolean lacksClient)
+record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, boolean lacksClient)
         implements HasChecks {
     static final String CHECKS = "checks";
     static final String LOAD = "load";
+
+    /** The keys of the section that hold commands. */
+    private static final Set<String> SCRIPTS =
+            Set.of(CHECKS, LOAD, "actions", "once", "leader", "backup", "reload", "reset");
 
     boolean isEmpty() {
         return checks.isEmpty() && loads.isEmpty();
@@ -41,15 +46,16 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, b
         return section.get("client").isEmpty() && !entries(section, LOAD).isEmpty();
     }
 
-    /** Refuses a check whose script sets a variable, or gets it from Faultline, that Compose has replaced with nothing. */
-    static void requireOwnVariables(ComposeFile file, Optional<Setting> written) {
-        TextValue.map(file.top(), written, value -> {
+    /** Refuses a script that sets a variable, or gets it from Faultline, which Compose has replaced with nothing. */
+    static void requireOwnVariables(Setting top, Optional<Setting> written, Set<String> missing) {
+        TextValue.map(top, written, value -> {
             String script = value.setting().text();
-            boolean inCheck = Collections.indexOfSubList(value.path(), List.of(ComposeFile.SECTION, CHECKS)) == 0;
-            for (String name : inCheck ? value.variables() : List.<String>of()) {
+            boolean isScript =
+                    value.path().indexOf(ComposeFile.SECTION) == 0 && !Collections.disjoint(value.path(), SCRIPTS);
+            for (String name : isScript ? value.variables() : List.<String>of()) {
                 Pattern set =
                         Pattern.compile("\\b" + name + "=[\"']?[^\\s\"']|\\b(for|read)( +[-\\w]+)* +" + name + "\\b");
-                if (file.missing().contains(name)
+                if (missing.contains(name)
                         && (name.startsWith("FAULTLINE_") || set.matcher(script).find())) {
                     throw value.setting().wrong("Compose replaces $" + name + " with nothing; write $$" + name);
                 }
@@ -75,10 +81,10 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, b
             Ports ports,
             Map<String, String> variables) {
         DeclaredChecks read(Setting section) {
-            Map<String, UserCommand> loads = new LinkedHashMap<>();
+            Map<String, LoadCommand> loads = new LinkedHashMap<>();
             for (Setting load : entries(section, LOAD)) {
-                load.allow(List.of("in", "run"));
-                loads.put(name(load), command(load, true));
+                load.allow(List.of("in", "run", "invalid-exits"));
+                loads.put(name(load), new LoadCommand(command(load, true), exitCodes(load, "invalid-exits", 1)));
             }
             return new DeclaredChecks(
                     entries(section, CHECKS).stream().map(this::check).toList(), loads, replaceClient(section));
@@ -94,28 +100,50 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, b
         }
 
         private NamedCheck check(Setting entry) {
-            entry.allow(List.of("when", "in", "run", "request", "expect", "false-exits", "timeout", "every"));
+            entry.allow(
+                    List.of("when", "in", "run", "request", "expect", "false-exits", "control", "timeout", "every"));
             When when = When.valueOf(entry.get("when", word -> word.oneOf("always", "eventually", "sometimes"))
                     .orElse("always")
                     .toUpperCase(Locale.ROOT));
             if (entry.get("run").isPresent() == entry.get("request").isPresent()) {
                 throw entry.wrong("must have either run or request");
             }
-            NamedCheck.Probe probe = entry.get("request").isPresent() ? request(entry) : probe(entry, when);
+            NamedCheck.Probe probe = entry.get("request").isPresent() ? request(entry, when) : probe(entry, when);
             return new NamedCheck(
                     name(entry),
                     when,
                     probe,
                     entry.get("timeout", Reader::time).orElse(NamedCheck.TIMEOUT),
                     entry.get("every", Reader::time).orElse(NamedCheck.INTERVAL),
-                    entry.get("in", Setting::text).orElse(""));
+                    entry.get("in", Setting::text).orElse(""),
+                    entry.get("control", control -> control(control, when, probe)));
+        }
+
+        /** A plain command runs where its check does. */
+        private NamedCheck.Probe control(Setting control, When when, NamedCheck.Probe check) {
+            UserCommand command;
+            if (when == When.SOMETIMES) {
+                throw control.wrong("needs a check with when: always or eventually");
+            } else if (control.hasEntries()) {
+                control.allow(List.of("in", "run"));
+                command = command(control, false);
+            } else if (check instanceof CommandProbe probe) {
+                command = probe.command().withArguments(DeclaredActions.command(control));
+            } else {
+                throw control.wrong("must be {in: SERVICE, run: COMMAND} or {run: {local: COMMAND}} for a request");
+            }
+            return new CommandProbe.Control(command);
+        }
+
+        private static List<Integer> exitCodes(Setting entry, String key, int least) {
+            return entry.get(key, Setting::each).orElse(List.of()).stream()
+                    .map(code -> (int) code.number(least, 255))
+                    .toList();
         }
 
         private CommandProbe probe(Setting entry, When when) {
             Optional<CommandCondition> expected = entry.get("expect", Reader::condition);
-            List<Integer> falseExits = entry.get("false-exits", Setting::each).orElse(List.of()).stream()
-                    .map(code -> (int) code.number(0, 255))
-                    .toList();
+            List<Integer> falseExits = exitCodes(entry, "false-exits", 0);
             if (falseExits.contains(expected.map(CommandCondition::exitCode).orElse(0))) {
                 throw entry.need("false-exits").wrong("must not include the exit code that the check expects");
             }
@@ -139,13 +167,13 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, UserCommand> loads, b
             return time;
         }
 
-        private NamedCheck.Probe request(Setting entry) {
+        private NamedCheck.Probe request(Setting entry, When when) {
             entry.refuse(List.of("in"), "a request always goes to the entry");
             entry.refuse(List.of("false-exits"), "only a command has an exit code");
             String request = entry.need("request").text();
             String condition = entry.need("expect").text();
             try {
-                return new HttpProbe(client, login, ports, request, condition);
+                return new HttpProbe(client, login, ports, request, condition, when);
             } catch (IllegalArgumentException e) {
                 throw entry.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: probe", "request"));
             }

@@ -91,13 +91,15 @@ public final class ForeignServices {
             throw section.wrong("once.early is supported only in Compose files");
         }
         if (settings.checks().loads().values().stream()
-                .anyMatch(load -> load.neighbour().isPresent())) {
+                .anyMatch(load -> load.command().neighbour().isPresent())) {
             throw section.wrong("a load must have run: {local: COMMAND} here");
         }
         if (settings.checks().checks().stream()
-                .anyMatch(check -> check.probe() instanceof CommandProbe probe
-                        && probe.command().neighbour().isPresent())) {
-            throw section.wrong("a check must run in a node or be local here");
+                .anyMatch(check -> (check.probe() instanceof CommandProbe probe
+                                && probe.command().neighbour().isPresent())
+                        || (check.control().orElse(null) instanceof CommandProbe.Control control
+                                && control.command().neighbour().isPresent()))) {
+            throw section.wrong("a check or control must run in a node or be local here");
         }
         if (settings.client().offered() instanceof TakesOperations) {
             project.variables().forEach(Secrets::addSetting); // a client program inherits them, and may print them
@@ -127,7 +129,17 @@ public final class ForeignServices {
 
     /** Reads settings from the text of a file, where they may also stand under {@code x-faultline}. */
     public static Setting parse(String text, String name, Project project) {
-        Setting top = YamlFile.parse(text, name, project, new Variables(project.variables()));
+        Variables variables = new Variables(project.variables());
+        Setting section = section(YamlFile.parse(text, name, project, variables));
+        Setting written = section(YamlFile.parse(text, name, project, same -> same));
+        DeclaredChecks.requireOwnVariables(
+                section.under(ComposeFile.SECTION),
+                Optional.of(written.under(ComposeFile.SECTION)),
+                variables.missing());
+        return section;
+    }
+
+    private static Setting section(Setting top) {
         return top.get(ComposeFile.SECTION).orElse(top);
     }
 

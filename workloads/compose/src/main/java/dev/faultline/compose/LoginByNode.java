@@ -9,6 +9,7 @@ import dev.faultline.harness.system.internal.NamedCheck;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -45,13 +46,25 @@ final class LoginByNode {
         List<NamedCheck> checks = IntStream.range(0, any.checks().size())
                 .mapToObj(i -> {
                     NamedCheck check = any.checks().get(i);
-                    NamedCheck.Probe late = (cluster, entry, timeout) ->
-                            actual.apply(entry.get(0)).checks().get(i).probe().evaluate(cluster, entry, timeout);
-                    return new NamedCheck(
-                            check.name(), check.when(), late, check.timeout(), check.interval(), check.service());
+                    return check.with(
+                            new ProbeByNode(
+                                    node -> actual.apply(node).checks().get(i).probe()),
+                            check.control());
                 })
                 .toList();
         return new DeclaredChecks(checks, any.loads(), any.lacksClient());
+    }
+
+    private record ProbeByNode(Function<Node, NamedCheck.Probe> actual) implements NamedCheck.Probe {
+        @Override
+        public NamedCheck.Answer evaluate(Cluster cluster, List<Node> entry, Duration timeout) throws Exception {
+            return baseline(cluster, entry, timeout).answer();
+        }
+
+        @Override
+        public NamedCheck.Baseline baseline(Cluster cluster, List<Node> entry, Duration timeout) throws Exception {
+            return actual.apply(entry.get(0)).baseline(cluster, entry, timeout);
+        }
     }
 
     private static Group group(Group any, Function<Node, Group> actual) {

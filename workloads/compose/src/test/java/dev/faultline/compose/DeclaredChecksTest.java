@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.faultline.compose.yaml.Project;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
@@ -19,8 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,7 +88,7 @@ class DeclaredChecksTest {
                         .evaluate(null, entry(1234), Duration.ofSeconds(20))
                         .outcome())
                 .isEqualTo(outcome);
-        assertThat(baseline.ignoresFailures()).isEqualTo(lenient);
+        assertThat(baseline.gap().contains("set -e")).isEqualTo(lenient);
     }
 
     @Test
@@ -198,6 +201,11 @@ class DeclaredChecksTest {
             checks: {a: {in: db, run: ls, expect: has header a}} | no headers
             checks: {a: {in: db, run: n=$(ls); test -z "$n"}} | write $$n
             checks: {a: {in: db, run: echo $FAULTLINE_URL}} | write $$FAULTLINE_URL
+            load: {a: {in: tests, run: echo $FAULTLINE_URL}} | write $$FAULTLINE_URL
+            once: n=1; echo $n                           | write $$n
+            load: {a: {in: tests, run: ls, invalid-exits: 0}} | 1 to 255
+            checks: {a: {in: db, run: ls, when: sometimes, control: ls}} | always or eventually
+            checks: {a: {request: GET /, expect: 200, control: ls}} | {in: SERVICE, run: COMMAND}
             checks: {a: {in: db, run: ls, false-exits: 0}} | must not include
             checks: {a: {request: nonsense, expect: 200}} | a: request
             checks: {a"b: {in: db, run: ls}}             | without double quotes
@@ -207,5 +215,69 @@ class DeclaredChecksTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("compose.yaml")
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void an_emptied_variable_is_refused_on_kubernetes_too() {
+        Project project = new Project("shop", directory, Map.of());
+
+        assertThatThrownBy(() -> ForeignServices.parse("checks: {a: {run: n=1; test $n}}", "faultline.yaml", project))
+                .hasMessageContaining("write $$n");
+    }
+
+    @Test
+    void a_false_answer_names_its_condition() throws Exception {
+        assertThat(evaluate("run: {local: echo 6}, expect: output<=5", 1234).output())
+                .isEqualTo("expected output<=5, but got: 6");
+    }
+
+    /** Each digit is the answer of one node, and x is no number. */
+    @ParameterizedTest
+    @CsvSource({
+        "always, 000, 0x1, FALSE, ''",
+        "always, 000, 0x0, NO_ANSWER, ''",
+        "always, 010, 010, TRUE, n2",
+        "eventually, x11, x01, TRUE, n1 n3",
+        "sometimes, 111, 1x0, TRUE, ''"
+    })
+    void a_request_goes_to_each_node_on_which_it_held(
+            String when, String before, String after, Outcome outcome, String skipped) throws Exception {
+        AtomicReference<String> answers = new AtomicReference<>(before);
+        List<HttpServer> servers = new ArrayList<>();
+        List<Node> nodes = new ArrayList<>();
+        try {
+            for (int index : List.of(0, 1, 2)) {
+                HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+                server.createContext("/", exchange -> {
+                    exchange.sendResponseHeaders(200, 1);
+                    exchange.getResponseBody().write(answers.get().charAt(index));
+                    exchange.close();
+                });
+                server.start();
+                servers.add(server);
+                nodes.add(new Node(
+                        "n" + (index + 1),
+                        "127.0.0.1",
+                        null,
+                        any -> server.getAddress(),
+                        entry(0).get(0).member()));
+            }
+            Baseline baseline =
+                    read("load: {a: {in: tests, run: ls}}, checks: {a: {request: GET /, expect: output<1, when: " + when
+                                    + "}}")
+                            .checks()
+                            .get(0)
+                            .probe()
+                            .baseline(null, nodes, Duration.ofSeconds(20));
+            answers.set(after);
+
+            assertThat(baseline.later()
+                            .evaluate(null, nodes, Duration.ofSeconds(20))
+                            .outcome())
+                    .isEqualTo(outcome);
+            assertThat(baseline.gap()).matches(skipped.isEmpty() ? "" : "on " + skipped + " \\(.*");
+        } finally {
+            servers.forEach(server -> server.stop(0));
+        }
     }
 }

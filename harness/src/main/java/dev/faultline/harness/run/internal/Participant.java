@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal;
 
+import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
@@ -8,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * A drill or a measurement that takes part in one run. The run calls the methods in the order in which they are declared.
- * If it fails, it skips the rest of them, except for the two that release resources.
+ * If it fails, it skips the rest of them, except for {@link #closeLoad} and the last two.
  */
 public interface Participant {
     /** Checks the settings that need no cluster, so that a mistake in them ends the run early. */
@@ -34,6 +35,11 @@ public interface Participant {
     /** @param origin the reading of the field's clock at the history's time zero */
     default void loadStarted(Field field, long origin) {}
 
+    /** Returns the client, or a wrapper that observes its calls. */
+    default ClientProcess observe(ClientProcess client) {
+        return client;
+    }
+
     /**
      * Whether a random fault should last longer, because the participant's own load has not met it yet. It must not block.
      *
@@ -57,4 +63,7 @@ public interface Participant {
 
     /** Releases everything else. The run calls it whenever a cluster was created, before it collects the logs. */
     default void beforeTearDown(Cluster cluster) {}
+
+    /** All evidence is stored and the logs are collected, so no damage to the system can reach another claim. */
+    default void afterLogs() {}
 }

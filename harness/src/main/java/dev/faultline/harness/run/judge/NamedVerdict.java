@@ -70,7 +70,8 @@ public final class NamedVerdict {
                                 claim.state(),
                                 claim.evidence().stream().map(named).toList(),
                                 claim.problems().stream().map(named).toList(),
-                                claim.notChecked().stream().map(named).toList()))
+                                claim.notChecked().stream().map(named).toList(),
+                                claim.seenToFail()))
                         .toList(),
                 Optional.ofNullable(verdict.clue()).map(named).orElse(null),
                 verdict.logError());

@@ -66,8 +66,8 @@ public final class LiveJudge {
     public static Optional<String> whyNot(Workload<?> workload, Options options) {
         return OnlineJudge.of(workload.checker(options)).isPresent()
                 ? Optional.empty()
-                : Optional.of("--stop-on-violation cannot act: the workload " + workload.name()
-                        + " is checked only after the run");
+                : Optional.of("--stop-on-violation cannot act on the workload " + workload.name()
+                        + ", which is checked only after the run");
     }
 
     /**

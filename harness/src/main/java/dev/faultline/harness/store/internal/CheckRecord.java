@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param from when the check began, in nanoseconds of the history's clock; null before the load, or if that is unknown
  * @param to when it ended
  * @param output what it printed, as one short line without secrets
+ * @param stack the top frames of a failed assertion in the load
  */
 public record CheckRecord(
         String name,
@@ -31,7 +32,8 @@ public record CheckRecord(
         Outcome outcome,
         @Nullable Long from,
         @Nullable Long to,
-        String output) {
+        String output,
+        List<String> stack) {
     /** The name of the finding on all checks of a run. */
     public static final String FINDING = "checks";
 
@@ -58,7 +60,9 @@ public record CheckRecord(
         /** The last attempt after the load and the recovery. */
         FINAL,
         /** The system reported the result itself, as with an assertion. */
-        REPORTED
+        REPORTED,
+        /** The check has a control, which runs last and must make it false. */
+        CONTROL
     }
 
     /** What a check found. */
@@ -78,11 +82,14 @@ public record CheckRecord(
         }
         name = line(name);
         output = output == null ? "" : line(output);
+        stack = stack == null
+                ? List.of()
+                : stack.stream().map(String::valueOf).map(CheckRecord::line).toList();
     }
 
     /** A result that the system reported itself, at this time if that is known. */
     public static CheckRecord reported(String name, When when, Outcome outcome, @Nullable Long at, String output) {
-        return new CheckRecord(name, when, Phase.REPORTED, outcome, at, at, output);
+        return new CheckRecord(name, when, Phase.REPORTED, outcome, at, at, output, List.of());
     }
 
     /** A secret may span lines, so it is masked before they are joined. */
@@ -109,8 +116,15 @@ public record CheckRecord(
         }
     }
 
-    /** @throws IllegalArgumentException if the file is damaged, in one line */
+    /** The results that say something about the system, which those of controls do not. */
     public static List<CheckRecord> read(RunFolder folder) {
+        return readAll(folder).stream()
+                .filter(record -> record.phase != Phase.CONTROL)
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException if the file is damaged, in one line */
+    public static List<CheckRecord> readAll(RunFolder folder) {
         List<CheckRecord> records = new ArrayList<>();
         try {
             if (Files.exists(in(folder))) {

@@ -21,7 +21,7 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
     }
 
     /**
-     * @param runs the executions of the command that ended by themselves
+     * @param runs the executions of the command that ended by themselves, without failed tries of further entry nodes
      * @param replies its HTTP replies after the recovery; null if they showed nothing, or an older release did not store them
      */
     public record Load(
@@ -37,6 +37,10 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
     /** What a command did after the recovery. */
     public enum Ending {
         PASSED,
+        /** It passed, but also did so with the entry cut off. */
+        CANNOT_FAIL,
+        /** It passed, although a node gave it only client errors (4xx). */
+        REJECTED,
         FAILED,
         /** It sent nothing more, and kept waiting for a reply. */
         HUNG,

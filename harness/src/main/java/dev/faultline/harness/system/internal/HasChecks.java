@@ -8,7 +8,10 @@ public interface HasChecks {
     List<NamedCheck> checks();
 
     /** The commands that generate load, by name. */
-    Map<String, UserCommand> loads();
+    Map<String, LoadCommand> loads();
+
+    /** @param invalidExits the exit codes that mean wrong data, even during a fault */
+    record LoadCommand(UserCommand command, List<Integer> invalidExits) {}
 
     /** Whether the user declared no client, so that the workload only connects to the entry's port. */
     boolean lacksClient();

@@ -6,19 +6,32 @@ import dev.faultline.harness.store.internal.CheckRecord.Outcome;
 import dev.faultline.harness.store.internal.CheckRecord.When;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A rule of the user's that Faultline evaluates beside the workload.
  *
  * @param interval the pause between two evaluations under load
  * @param service the service whose container runs it; empty if it runs on this machine
+ * @param control breaks the rule on purpose, and answers true if it ran without an error
  */
-public record NamedCheck(String name, When when, Probe probe, Duration timeout, Duration interval, String service) {
+public record NamedCheck(
+        String name,
+        When when,
+        Probe probe,
+        Duration timeout,
+        Duration interval,
+        String service,
+        Optional<Probe> control) {
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
     public static final Duration INTERVAL = Duration.ofSeconds(2);
 
     public NamedCheck {
         requireName(name);
+    }
+
+    public NamedCheck with(Probe other, Optional<Probe> otherControl) {
+        return new NamedCheck(name, when, other, timeout, interval, service, otherControl);
     }
 
     /** Evaluates a check once. */
@@ -32,15 +45,15 @@ public record NamedCheck(String name, When when, Probe probe, Duration timeout, 
 
         /** Evaluates the check before the load, when it can learn what a sound answer looks like. */
         default Baseline baseline(Cluster cluster, List<Node> entry, Duration timeout) throws Exception {
-            return new Baseline(evaluate(cluster, entry, timeout), this, false);
+            return new Baseline(evaluate(cluster, entry, timeout), this, "");
         }
     }
 
     /**
      * @param later evaluates the check for the rest of this run
-     * @param ignoresFailures whether it is a script that goes on after a command fails
+     * @param gap what it will not cover, as a phrase that follows its name; empty for nothing
      */
-    public record Baseline(Answer answer, Probe later, boolean ignoresFailures) {}
+    public record Baseline(Answer answer, Probe later, String gap) {}
 
     /** @param suspect whether a failure looks like a mistake in the check, such as a misspelled table */
     public record Answer(Outcome outcome, String output, boolean suspect) {

@@ -61,29 +61,34 @@ public record UserCommand(
                         .replaceAll("'[^']*'|\"[^\"]*\"", "x")
                         .strip()
                         .matches("(?s)(?!set -e).*[;\n].+");
-        return script
-                ? new UserCommand(
-                        List.of(SHELL, "-ec", arguments.get(2)), service, neighbour, directory, variables, scheme)
-                : this;
+        return script ? withArguments(SHELL, "-ec", arguments.get(2)) : this;
     }
 
-    /** The addresses at which the command reaches these nodes. */
-    public List<InetSocketAddress> addresses(List<Node> entry) {
-        return entry.stream()
-                .map(node -> {
-                    int port = node.clientPort().orElseThrow();
-                    return service.isEmpty()
-                            ? node.fromHere(port)
-                            : InetSocketAddress.createUnresolved(node.address(), port);
-                })
-                .toList();
+    /** Another command that runs in the same place. */
+    public UserCommand withArguments(String... others) {
+        return new UserCommand(List.of(others), service, neighbour, directory, variables, scheme);
     }
 
-    /** @param entry the addresses that the command gets */
-    public Shell.Result run(Cluster cluster, List<InetSocketAddress> entry, Duration timeout)
+    /** Runs the command against the first of these nodes. */
+    public Shell.Result run(Cluster cluster, List<Node> entry, Duration timeout)
             throws IOException, InterruptedException {
-        String host = entry.get(0).getHostString();
-        String port = Integer.toString(entry.get(0).getPort());
+        return run(
+                cluster,
+                address(entry.get(0)),
+                entry.stream().map(this::address).toList(),
+                timeout);
+    }
+
+    private InetSocketAddress address(Node node) {
+        int port = node.clientPort().orElseThrow();
+        return service.isEmpty() ? node.fromHere(port) : InetSocketAddress.createUnresolved(node.address(), port);
+    }
+
+    /** @param target the one of the entry's addresses that the command should use */
+    public Shell.Result run(Cluster cluster, InetSocketAddress target, List<InetSocketAddress> entry, Duration timeout)
+            throws IOException, InterruptedException {
+        String host = target.getHostString();
+        String port = Integer.toString(target.getPort());
         List<String> command = arguments.stream()
                 .map(argument -> argument.replaceAll("(?<!\\$)\\{host}", host).replaceAll("(?<!\\$)\\{port}", port))
                 .toList();

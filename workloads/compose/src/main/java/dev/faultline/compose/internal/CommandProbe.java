@@ -38,6 +38,16 @@ public record CommandProbe(
 
     private static final Pattern HARMLESS = Pattern.compile("(?i)\\s*|.*\\b(warning|notice)\\b.*");
 
+    /** A control that is a command. It runs only once, and only its exit code counts. */
+    public record Control(UserCommand command) implements NamedCheck.Probe {
+        @Override
+        public Answer evaluate(Cluster cluster, List<Node> entry, Duration timeout)
+                throws IOException, InterruptedException {
+            Shell.Result result = command.stoppingAtFailure().run(cluster, entry, timeout);
+            return Answer.of(result.ok() ? Outcome.TRUE : Outcome.NO_ANSWER, "it " + result.summary(timeout));
+        }
+    }
+
     @Override
     public Answer evaluate(Cluster cluster, List<Node> entry, Duration timeout)
             throws IOException, InterruptedException {
@@ -48,13 +58,13 @@ public record CommandProbe(
     public Baseline baseline(Cluster cluster, List<Node> entry, Duration timeout)
             throws IOException, InterruptedException {
         UserCommand strict = command.stoppingAtFailure();
-        Shell.Result tried = strict.run(cluster, command.addresses(entry), timeout);
+        Shell.Result tried = strict.run(cluster, entry, timeout);
         boolean lenient = !tried.ok() && !tried.timedOut() && !strict.equals(command);
         UserCommand chosen = lenient ? command : strict;
-        Shell.Result first = lenient ? command.run(cluster, command.addresses(entry), timeout) : tried;
-        NamedCheck.Probe later =
-                (in, nodes, limit) -> answer(chosen.run(in, chosen.addresses(nodes), limit), first, limit);
-        return new Baseline(answer(first, first, timeout), later, lenient);
+        Shell.Result first = lenient ? command.run(cluster, entry, timeout) : tried;
+        NamedCheck.Probe later = (in, nodes, limit) -> answer(chosen.run(in, nodes, limit), first, limit);
+        return new Baseline(
+                answer(first, first, timeout), later, lenient ? "before its last command (begin it with set -e)" : "");
     }
 
     /** @param first the result before the load */
@@ -84,7 +94,7 @@ public record CommandProbe(
         }
         return new Answer(
                 outcome,
-                text,
+                expected.isPresent() ? expected.get().explain(outcome, text) : text,
                 outcome == Outcome.FAILED
                         && falseExits.isEmpty()
                         && ERROR.matcher(result.err()).find());

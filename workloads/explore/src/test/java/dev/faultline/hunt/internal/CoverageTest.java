@@ -24,7 +24,7 @@ class CoverageTest {
     }
 
     private static RoundResult checked(String verdict, When when, Phase phase, Outcome outcome) {
-        return Hunts.checked(verdict, new CheckRecord("a retry", when, phase, outcome, null, null, ""));
+        return Hunts.checked(verdict, new CheckRecord("a retry", when, phase, outcome, null, null, "", List.of()));
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.system.internal.NamedCheck;
 import dev.faultline.harness.system.internal.NamedCheck.Answer;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
@@ -32,14 +33,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +60,12 @@ public final class CheckRunner implements Participant {
     private final Progress progress;
     private final BooleanSupplier stopped;
     private final List<NamedCheck> checks;
+    private final Consumer<String> onViolation;
 
     /** The checks whose result no further evaluation can change. */
     private final Set<String> decided = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> heldAtEnd = ConcurrentHashMap.newKeySet();
     private final Map<String, NamedCheck.Baseline> baselines = new ConcurrentHashMap<>();
     private volatile boolean hasBaselines;
 
@@ -68,29 +74,43 @@ public final class CheckRunner implements Participant {
     private final ExecutorService threads =
             Executors.newCachedThreadPool(task -> Daemons.create("faultline-check", task));
     private @Nullable Field field;
-    private @Nullable Long origin;
+    private volatile @Nullable Long origin;
 
-    private CheckRunner(
-            Test test, List<NamedCheck> checks, RunFolder folder, Progress progress, BooleanSupplier stopped) {
+    /** @param onViolation gets the name of an {@code always} check that is false during the load */
+    public CheckRunner(
+            Test test, RunFolder folder, Progress progress, BooleanSupplier stopped, Consumer<String> onViolation) {
         this.test = test;
-        this.checks = checks;
         this.folder = folder;
         this.progress = progress;
         this.stopped = stopped;
-    }
-
-    /** The participants for the test's checks and load commands, if it has any. */
-    public static List<Participant> of(Test test, RunFolder folder, Progress progress, BooleanSupplier stopped) {
-        List<NamedCheck> checks = new ArrayList<>(test.settings().get(Setting.CHECKS));
+        this.onViolation = onViolation;
+        checks = new ArrayList<>(test.settings().get(Setting.CHECKS));
         if (test.system() instanceof HasChecks declared) {
             checks.addAll(declared.checks());
-        } else if (checks.isEmpty()) {
-            return List.of();
         }
-        CheckRunner runner = new CheckRunner(test, checks, folder, progress, stopped);
-        return test.system() instanceof HasChecks declared && !declared.loads().isEmpty()
-                ? List.of(runner, new LoadRunner(test, declared, runner, folder, progress, stopped))
-                : List.of(runner);
+    }
+
+    /** The participants for the test's checks, controls and own load, if it has any. */
+    public List<Participant> participants(boolean leaveRunning) {
+        List<Participant> all = new ArrayList<>();
+        if (!checks.isEmpty() || test.system() instanceof HasChecks) {
+            all.add(this);
+        }
+        if (test.system() instanceof HasChecks declared && !declared.loads().isEmpty()) {
+            all.add(new LoadRunner(test, declared, this, folder, progress, stopped));
+        }
+        if (test.settings().has(Setting.STRICT_ASSERTIONS) || test.system() instanceof ServesOneApplication) {
+            all.add(new LoadAssertions(
+                    test.settings().find(Setting.STRICT_ASSERTIONS).orElse(false), this::store));
+        }
+        List<NamedCheck> controlled =
+                checks.stream().filter(check -> check.control().isPresent()).toList();
+        if (!controlled.isEmpty() && leaveRunning) {
+            SkippedChecks.add(folder, "whether your checks can fail (no control runs with --leave-running)");
+        } else if (!controlled.isEmpty()) {
+            all.add(new ControlRunner(test, controlled, this, progress));
+        }
+        return all;
     }
 
     @Override
@@ -133,9 +153,8 @@ public final class CheckRunner implements Participant {
         }
         hasBaselines = true;
         baselines.forEach((name, baseline) -> {
-            if (baseline.ignoresFailures()) {
-                SkippedChecks.add(
-                        folder, "failures before the last command of \"" + name + "\" (begin it with set -e)");
+            if (!baseline.gap().isEmpty()) {
+                SkippedChecks.add(folder, "\"" + name + "\" " + baseline.gap());
             }
         });
     }
@@ -178,7 +197,7 @@ public final class CheckRunner implements Participant {
         return !check.service().isEmpty()
                 && test.system() instanceof HasChecks declared
                 && declared.loads().values().stream()
-                        .anyMatch(load -> load.service().equals(check.service()));
+                        .anyMatch(load -> load.command().service().equals(check.service()));
     }
 
     private void poll(NamedCheck check) {
@@ -233,10 +252,10 @@ public final class CheckRunner implements Participant {
         threads.shutdownNow();
     }
 
-    private record Attempt(
+    record Attempt(
             Answer answer, @Nullable Long from, @Nullable Long to) {}
 
-    private Attempt repeat(NamedCheck check, Duration limit, Predicate<Answer> enough) {
+    Attempt repeat(NamedCheck check, Duration limit, Predicate<Answer> enough) {
         Clock clock = field().clock();
         long deadline = clock.nanos() + limit.toNanos();
         Attempt attempt = attempt(check);
@@ -249,13 +268,15 @@ public final class CheckRunner implements Participant {
 
     private Attempt attempt(NamedCheck check) {
         Long from = now();
-        Answer answer = isStopped() ? Answer.of(Outcome.NO_ANSWER, "the run was stopped") : evaluate(check);
+        Answer answer =
+                isStopped() ? Answer.of(Outcome.NO_ANSWER, "the run was stopped") : evaluate(check, () -> probe(check));
         return new Attempt(answer, from, now());
     }
 
     /** The check runs on another thread, because a lambda may ignore both its timeout and an interrupt. */
-    private Answer evaluate(NamedCheck check) {
-        Future<Answer> answer = threads.submit(() -> probe(check));
+    Answer evaluate(NamedCheck check, Callable<Answer> probe) {
+        FutureTask<Answer> answer = new FutureTask<>(probe);
+        Daemons.create("faultline-check", answer).start();
         try {
             // A script may run twice for its baseline.
             Duration limit = check.timeout().multipliedBy(hasBaselines ? 1 : 2);
@@ -272,6 +293,8 @@ public final class CheckRunner implements Participant {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Answer.of(Outcome.NO_ANSWER, "the run was stopped");
+        } finally {
+            answer.cancel(true);
         }
     }
 
@@ -294,13 +317,28 @@ public final class CheckRunner implements Participant {
                 outcome,
                 attempt.from(),
                 attempt.to(),
-                attempt.answer().output());
-        CheckRecord.append(folder, List.of(record));
+                attempt.answer().output(),
+                List.of());
+        store(record);
+        if (phase == Phase.FINAL && outcome == Outcome.TRUE) {
+            heldAtEnd.add(check.name());
+        }
         if ((check.when() == When.ALWAYS && outcome == Outcome.FALSE)
                 || (check.when() == When.SOMETIMES && outcome == Outcome.TRUE)) {
             decided.add(check.name());
         }
         return record;
+    }
+
+    void store(CheckRecord record) {
+        CheckRecord.append(folder, List.of(record));
+        if (record.when() == When.ALWAYS && record.outcome() == Outcome.FALSE && loadOver.getCount() > 0) {
+            onViolation.accept(record.name());
+        }
+    }
+
+    boolean heldAtEnd(NamedCheck check) {
+        return heldAtEnd.contains(check.name());
     }
 
     static List<Node> entry(Field field) {
@@ -310,11 +348,12 @@ public final class CheckRunner implements Participant {
                 .toList();
     }
 
-    private boolean isStopped() {
+    boolean isStopped() {
         return stopped.getAsBoolean() || Thread.currentThread().isInterrupted();
     }
 
-    private @Nullable Long now() {
+    @Nullable
+    Long now() {
         return origin == null ? null : field().clock().nanos() - origin;
     }
 

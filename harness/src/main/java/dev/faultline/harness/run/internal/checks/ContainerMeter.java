@@ -51,13 +51,16 @@ final class ContainerMeter implements TrafficMeter {
 
     private final Node node;
     private final HttpCounts http;
+    private final String source;
     private final Shell.Session session;
     private final long[] totals = new long[6];
     private long sampledAt;
+    private volatile boolean cut;
 
     ContainerMeter(Field field, Node node, String source, Consumer<Sample> samples, HttpCounts http) {
         this.node = node;
         this.http = http;
+        this.source = source;
         String chain = "OWN_LOAD_" + CHAINS.incrementAndGet();
         String rules = ((ProxyRoutes) field.cluster().network())
                 .routes(node.name()).stream()
@@ -98,7 +101,23 @@ final class ContainerMeter implements TrafficMeter {
     }
 
     @Override
+    public void cutOff() {
+        redirectToClosedPort("-I");
+        cut = true;
+    }
+
+    @Override
     public void close() {
         session.close();
+        if (cut) {
+            redirectToClosedPort("-D");
+        }
+    }
+
+    private void redirectToClosedPort(String change) {
+        String rule = "iptables -w -t nat %s PREROUTING -s %s -p tcp -j REDIRECT --to-ports 1";
+        node.shell()
+                .script("cutting off the load", rule.formatted(change, source))
+                .orThrow();
     }
 }

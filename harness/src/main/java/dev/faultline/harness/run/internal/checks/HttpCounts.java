@@ -37,7 +37,9 @@ final class HttpCounts {
     private final Clock clock;
     private final BooleanSupplier faultsBegan;
     private final Set<String> servedBefore = new HashSet<>();
+    private final Set<String> succeededBefore = new HashSet<>();
     private final Set<String> succeededAfter = new HashSet<>();
+    private final Set<String> rejectedAfter = new HashSet<>();
     private final Map<String, Long> lastReply = new HashMap<>();
     private final Map<String, Long> unanswered = new HashMap<>();
     private Attempts before = Attempts.NONE;
@@ -71,12 +73,17 @@ final class HttpCounts {
                 if (replies > serverErrors) {
                     servedBefore.add(node);
                 }
+                if (replies > serverErrors + clientErrors) {
+                    succeededBefore.add(node);
+                }
             }
             return;
         }
         long now = clock.nanos() - recoveredAt;
         if (replies > serverErrors + clientErrors) {
             succeededAfter.add(node);
+        } else if (clientErrors > 0) {
+            rejectedAfter.add(node);
         }
         for (long i = 0; i < replies; i++) {
             boolean failed = (i * serverErrors + replies / 2) % replies + serverErrors >= replies;
@@ -99,10 +106,11 @@ final class HttpCounts {
     /**
      * Counts the replies of the recovered system until they suffice.
      *
+     * @param roundNanos how long the load needs to reach every node
      * @return null if they show nothing, because none was readable or a node gave only client errors (4xx)
      */
     @Nullable
-    Kind awaitService(double errorsMax, Duration limit, BooleanSupplier stopped) {
+    Kind awaitService(double errorsMax, long roundNanos, Duration limit, BooleanSupplier stopped) {
         KindReplies replies;
         synchronized (this) {
             if (!sawReply) {
@@ -112,13 +120,15 @@ final class HttpCounts {
             after = replies;
             recoveredAt = clock.nanos();
         }
-        Await.until(clock, limit, POLL, () -> stopped.getAsBoolean() || suffice(replies));
+        Await.until(
+                clock, limit.plusNanos(roundNanos), POLL, () -> stopped.getAsBoolean() || suffice(replies, roundNanos));
         return result(replies);
     }
 
-    private synchronized boolean suffice(KindReplies replies) {
+    private synchronized boolean suffice(KindReplies replies, long roundNanos) {
         long now = clock.nanos() - recoveredAt;
-        return !lastReply.isEmpty()
+        return now >= roundNanos
+                && !lastReply.isEmpty()
                 && unanswered.keySet().stream().noneMatch(node -> isSilent(node, now))
                 && !replies.needsMore(now, replies::servedInARow);
     }
@@ -130,10 +140,18 @@ final class HttpCounts {
     private synchronized @Nullable Kind result(KindReplies replies) {
         Kind kind =
                 ReturnToService.decide(List.of(replies.record("HTTP", before))).get(0);
-        boolean onlyRejects = succeededAfter.isEmpty()
-                || lastReply.keySet().stream()
-                        .anyMatch(node ->
-                                !succeededAfter.contains(node) && !kind.nodes().contains(node));
-        return !onlyRejects || kind.state() == State.NOT_SERVED ? kind : null;
+        boolean shows = !succeededAfter.isEmpty() && !onlyRejects();
+        return shows || kind.state() == State.NOT_SERVED ? kind : null;
+    }
+
+    /** Whether a node has answered with client errors and no success since the recovery, and no other has taken its place. */
+    synchronized boolean onlyRejects() {
+        long lost = rejectedAfter.stream()
+                .filter(node -> succeededBefore.contains(node) && !succeededAfter.contains(node))
+                .count();
+        long gained = succeededAfter.stream()
+                .filter(node -> !succeededBefore.contains(node))
+                .count();
+        return lost > gained || (succeededAfter.isEmpty() && !rejectedAfter.isEmpty());
     }
 }

@@ -10,7 +10,11 @@ import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckRecord.When;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
+import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
@@ -71,6 +75,8 @@ final class LoadRunner implements Participant {
                 .forEach((name, command) -> loads.add(new RepeatedCommand(
                         name,
                         command,
+                        summary -> checks.store(
+                                CheckRecord.reported(name, When.ALWAYS, Outcome.FALSE, checks.now(), summary)),
                         field,
                         folder.path().resolve("own-load-" + (loads.size() + 1) + ".log"),
                         () -> faultsBegan.getAsBoolean())));
@@ -81,6 +87,11 @@ final class LoadRunner implements Participant {
             return stopped.getAsBoolean()
                     || (loads.stream().allMatch(RepeatedCommand::hasSent) && !checks.awaitsEffect());
         });
+        Await.until(
+                field.clock(),
+                test.recoveryTime(),
+                POLL,
+                () -> !works || stopped.getAsBoolean() || loads.stream().allMatch(RepeatedCommand::hasTriedAllNodes));
         progress.step(
                 "own load",
                 "started " + String.join(", ", declared.loads().keySet())
@@ -109,6 +120,9 @@ final class LoadRunner implements Participant {
         if (recovered) {
             double errorsMax = test.settings().get(Setting.MAX_ERRORS) / 100.0;
             AllAtOnce.each(loads, load -> load.finish(test.recoveryTime(), errorsMax, stopped));
+            // Cutting one load off also hits the others in its container.
+            loads.forEach(RepeatedCommand::stopRepeating);
+            AllAtOnce.each(loads, load -> load.verifyExitCode(test.recoveryTime(), stopped));
         }
         stop();
     }
@@ -117,6 +131,7 @@ final class LoadRunner implements Participant {
     public void loadEnded(FaultsRecord faults, long origin) {
         stop();
         store(origin);
+        loads.forEach(load -> load.gap().ifPresent(gap -> SkippedChecks.add(folder, gap)));
     }
 
     private void store(long origin) {

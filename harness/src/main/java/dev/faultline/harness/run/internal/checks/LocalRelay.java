@@ -83,6 +83,11 @@ final class LocalRelay implements TrafficMeter {
     }
 
     @Override
+    public void cutOff() {
+        close();
+    }
+
+    @Override
     public void close() {
         try {
             listener.close();

@@ -14,18 +14,23 @@ import dev.faultline.harness.store.internal.OwnLoadRecord.Ending;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Load;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Run;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import dev.faultline.harness.system.internal.HasChecks.LoadCommand;
 import dev.faultline.harness.system.internal.UserCommand;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,21 +49,29 @@ final class RepeatedCommand {
     /** A command that only ever exits with an error counts as working once it has run for at least this long. */
     private static final Duration SURVIVAL = Duration.ofSeconds(5);
 
+    /** The first fault waits this long for a first run to end, so that the next entry node can be tried. */
+    private static final Duration TO_TRY = Duration.ofSeconds(10);
+
     private static final int LOG_CHARS_MAX = 1 << 20;
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
 
     private final String name;
     private final UserCommand command;
+    private final List<Integer> invalidExits;
+    private final Consumer<String> wrongData;
+    private final BooleanSupplier faultsBegan;
+    private final EntryRotation rotation = new EntryRotation(this::entry);
+    private final Set<String> passedAgain = ConcurrentHashMap.newKeySet();
     private final Field field;
     private final Path log;
     private final Deque<Run> runs = new ConcurrentLinkedDeque<>();
     private final Deque<Sample> traffic = new ConcurrentLinkedDeque<>();
-    private final List<TrafficMeter> meters = new ArrayList<>();
+    private final Map<String, TrafficMeter> meters = new LinkedHashMap<>();
     private final Map<String, Boolean> waitsFor = new ConcurrentHashMap<>();
     private final HttpCounts http;
     private final StringBuilder output = new StringBuilder();
-    private final Thread thread = Daemons.create("faultline-own-load", this::repeat);
+    private volatile Thread thread = Daemons.create("faultline-own-load", this::repeat);
     private volatile long startedAt;
     private volatile long sentAt = Long.MIN_VALUE;
     private volatile boolean unrunnable;
@@ -68,15 +81,26 @@ final class RepeatedCommand {
     private volatile Ending ending = Ending.STOPPED;
     private volatile @Nullable Kind replies;
 
-    RepeatedCommand(String name, UserCommand command, Field field, Path log, BooleanSupplier faultsBegan) {
+    /** @param wrongData gets the summary of a run whose exit code means wrong data */
+    RepeatedCommand(
+            String name,
+            LoadCommand load,
+            Consumer<String> wrongData,
+            Field field,
+            Path log,
+            BooleanSupplier faultsBegan) {
         this.name = name;
-        this.command = command;
+        this.command = load.command();
+        this.invalidExits = load.invalidExits();
+        this.wrongData = wrongData;
+        this.faultsBegan = faultsBegan;
         this.field = field;
         this.log = log;
         this.http = new HttpCounts(field.clock(), faultsBegan);
     }
 
     void start() {
+        startedAt = field.clock().nanos();
         Consumer<Sample> samples = sample -> {
             waitsFor.put(sample.node(), sample.waiting());
             if (sample.sent() > 0) {
@@ -87,12 +111,20 @@ final class RepeatedCommand {
             }
         };
         for (Node node : CheckRunner.entry(field)) {
-            meters.add(
+            meters.put(
+                    node.name(),
                     command.service().isEmpty()
                             ? new LocalRelay(node, field.clock(), samples, http)
                             : new ContainerMeter(field, node, source(), samples, http));
         }
         thread.start();
+    }
+
+    private List<String> entry() {
+        List<String> left = meters.keySet().stream()
+                .filter(field.cluster().names()::contains)
+                .toList();
+        return left.isEmpty() ? List.copyOf(meters.keySet()) : left;
     }
 
     private String source() {
@@ -106,14 +138,29 @@ final class RepeatedCommand {
         try {
             while (!stopping) {
                 startedAt = field.clock().nanos();
-                Shell.Result result = runOnce();
-                keep(result);
+                String node = rotation.next(!finishing && !faultsBegan.getAsBoolean());
+                if (passedAgain.contains(node) && !passedAgain.containsAll(rotation.used())) {
+                    continue;
+                }
+                boolean trial = rotation.passedOnlyElsewhere(node);
+                Shell.Result result = runOnce(node, trial ? trialLimit() : UNLIMITED);
+                keep(result, stopping ? "was stopped" : "exited with code " + result.exit());
                 if (stopping) {
                     return;
                 }
-                runs.add(new Run(startedAt, field.clock().nanos(), result.ok(), result.summary(UNLIMITED)));
-                unrunnable = result.exit() == NOT_EXECUTABLE || result.exit() == NOT_FOUND;
+                if (invalidExits.contains(result.exit())) {
+                    wrongData.accept("this load " + result.summary(UNLIMITED));
+                }
+                long now = field.clock().nanos();
+                rotation.ended(node, result.ok(), now - startedAt + PAUSE.toNanos());
+                if (result.ok() || !trial) {
+                    runs.add(new Run(startedAt, now, result.ok(), result.summary(UNLIMITED)));
+                    unrunnable = result.exit() == NOT_EXECUTABLE || result.exit() == NOT_FOUND;
+                }
                 if (finishing && result.ok()) {
+                    passedAgain.add(node);
+                }
+                if (passedAgain.containsAll(rotation.used())) {
                     ending = Ending.PASSED;
                     return;
                 }
@@ -124,18 +171,26 @@ final class RepeatedCommand {
         }
     }
 
-    private Shell.Result runOnce() throws InterruptedException {
+    private Duration trialLimit() {
+        return TO_TRY.plusNanos(2 * longestRun());
+    }
+
+    private long longestRun() {
+        return runs.stream().mapToLong(run -> run.to() - run.from()).max().orElse(0);
+    }
+
+    private Shell.Result runOnce(String node, Duration limit) throws InterruptedException {
         try {
+            var all = meters.values().stream().map(TrafficMeter::address).toList();
             return command.run(
-                    field.cluster(), meters.stream().map(TrafficMeter::address).toList(), UNLIMITED);
+                    field.cluster(), Objects.requireNonNull(meters.get(node)).address(), all, limit);
         } catch (IOException | RuntimeException e) {
             return new Shell.Result(NOT_EXECUTABLE, "", String.valueOf(e.getMessage()));
         }
     }
 
-    private void keep(Shell.Result result) {
-        output.append(Secrets.mask(result.out() + result.err() + "\n--- " + name
-                + (stopping ? " was stopped" : " exited with code " + result.exit()) + "\n"));
+    private void keep(Shell.Result result, String how) {
+        output.append(Secrets.mask(result.out() + result.err() + "\n--- " + name + " " + how + "\n"));
         output.delete(0, Math.max(0, output.length() - LOG_CHARS_MAX));
     }
 
@@ -147,16 +202,35 @@ final class RepeatedCommand {
     }
 
     boolean wasActiveSince(long nanos) {
-        return hasSent() && traffic.getLast().from() >= nanos;
+        return hasSent() && traffic.getLast().from() >= nanos && field.clock().nanos() - nanos >= rotation.roundNanos();
     }
 
     boolean hasSent() {
         return !traffic.isEmpty();
     }
 
+    /** Whether the command has run on every entry node, or may never end. */
+    boolean hasTriedAllNodes() {
+        return meters.size() == 1
+                || entry().stream().allMatch(rotation::hasTried)
+                || (runs.isEmpty() && field.clock().nanos() - startedAt > TO_TRY.toNanos());
+    }
+
+    /** Names the entry nodes that got none of this load, or on which it never passed. */
+    Optional<String> gap() {
+        List<String> unused = meters.keySet().stream()
+                .filter(node -> (rotation.hasTried(node) && rotation.passedOnlyElsewhere(node))
+                        || traffic.stream().noneMatch(sample -> sample.node().equals(node)))
+                .toList();
+        return unused.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the load \"" + name + "\" on " + String.join(" ", unused)
+                        + " (it did not pass there before the faults)");
+    }
+
     /** Waits until the command passes on the recovered system. One that has never passed may be endless, so it only must not hang. */
     void finish(Duration recoveryTime, double errorsMax, BooleanSupplier stopped) {
-        Kind counted = http.awaitService(errorsMax, recoveryTime, stopped);
+        Kind counted = http.awaitService(errorsMax, rotation.roundNanos(), recoveryTime, stopped);
         replies = counted;
         if (counted != null && counted.state() == State.NOT_SERVED) {
             ending = Ending.NOT_SERVED;
@@ -167,12 +241,11 @@ final class RepeatedCommand {
         long began = clock.nanos();
         BooleanSupplier hangs = () -> sentAt < began && waitsFor.containsValue(true);
         boolean finite = runs.stream().anyMatch(Run::ok);
-        long longest =
-                runs.stream().mapToLong(run -> run.to() - run.from()).max().orElse(0);
+        long longest = longestRun();
         long enough = finite ? 2 * longest : Math.max(SURVIVAL.toNanos(), 2 * longest);
         if (!Await.until(
                 clock,
-                recoveryTime.plusNanos(enough),
+                recoveryTime.plusNanos(enough * rotation.used().size()),
                 PAUSE,
                 () -> ending == Ending.PASSED
                         || stopped.getAsBoolean()
@@ -180,6 +253,30 @@ final class RepeatedCommand {
                                 && !hangs.getAsBoolean()
                                 && (runs.isEmpty() || clock.nanos() - startedAt > enough)))) {
             ending = hangs.getAsBoolean() ? Ending.HUNG : Ending.FAILED;
+        }
+    }
+
+    /** If only the exit code says that the command was served again, finds out whether that code can say anything else. */
+    void verifyExitCode(Duration recoveryTime, BooleanSupplier stopped) {
+        if (ending != Ending.PASSED || replies != null) {
+            return;
+        }
+        ending = http.onlyRejects() ? Ending.REJECTED : Ending.STOPPED;
+        if (ending == Ending.STOPPED && !stopped.getAsBoolean()) {
+            entry().forEach(node -> Objects.requireNonNull(meters.get(node)).cutOff());
+            // A command that waits this long for the entry would not have passed on a broken system either.
+            Duration limit = recoveryTime.plus(trialLimit());
+            FutureTask<Shell.Result> cutOff = new FutureTask<>(() -> {
+                Shell.Result result = runOnce(rotation.next(false), limit);
+                keep(result, "exited with code " + result.exit() + " while the entry was cut off on purpose");
+                if (!stopped.getAsBoolean() && result.exit() != NOT_EXECUTABLE) {
+                    ending = result.ok() ? Ending.CANNOT_FAIL : Ending.PASSED;
+                }
+                return result;
+            });
+            thread = Daemons.create("faultline-own-load", cutOff);
+            thread.start();
+            Await.until(field.clock(), limit.plus(TO_STOP), PAUSE, () -> cutOff.isDone() || stopped.getAsBoolean());
         }
     }
 
@@ -207,7 +304,7 @@ final class RepeatedCommand {
             Thread.currentThread().interrupt();
         } finally {
             thread.interrupt();
-            meters.forEach(TrafficMeter::close);
+            meters.values().forEach(TrafficMeter::close);
         }
     }
 

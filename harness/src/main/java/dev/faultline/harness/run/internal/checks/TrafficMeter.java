@@ -7,6 +7,9 @@ interface TrafficMeter extends AutoCloseable {
     /** The address that the load connects to. */
     InetSocketAddress address();
 
+    /** Refuses the load's new connections until the meter is closed. */
+    void cutOff();
+
     @Override
     void close();
 }

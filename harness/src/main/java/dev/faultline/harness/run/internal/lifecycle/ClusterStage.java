@@ -68,10 +68,13 @@ public record ClusterStage(RunContext run) {
                         run.millisSince(began));
     }
 
-    /** Collects the logs and removes the cluster. A failure is printed, and is an incident if the nodes outlive the run. */
+    public void collectLogs(Cluster cluster) {
+        LogCollection.collect(run.test.system(), cluster, run.logs);
+    }
+
+    /** Removes the cluster. A failure is printed, and is an incident if the nodes outlive the run. */
     public void tearDown(Cluster cluster, boolean leaveRunning) {
         long began = run.clock.nanos();
-        LogCollection.collect(run.test.system(), cluster, run.logs);
         if (leaveRunning) {
             cluster.nodes()
                     .forEach(node -> run.progress.step(

@@ -54,6 +54,14 @@ final class LiveCheck implements Recorder, AutoCloseable {
         return new LiveCheck(recorder, judge.get(), execution.rounds(judge.get(), scheduler, run.folder.live()));
     }
 
+    /** Stops the run, if that is wanted, because this check of the user's is false. */
+    static void stopAtCheck(RunContext run, String name) {
+        if (isWanted(run.test, true) && !run.isStopped()) {
+            run.stop();
+            run.progress.note("the check \"" + name + "\" is false; stopping the run (--stop-on-violation)");
+        }
+    }
+
     /** On virtual time the user must ask for it, because such a run is short and a stored one must replay as it was. */
     private static boolean isWanted(Test test, boolean realTime) {
         Boolean requested = test.stopOnViolation();

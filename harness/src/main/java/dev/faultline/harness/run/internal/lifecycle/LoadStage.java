@@ -205,6 +205,9 @@ public final class LoadStage {
                     && !test.settings().has(Setting.OP_TIMEOUT)) {
                 source.handOverTo(overdue);
             }
+            for (Participant participant : participants) {
+                client = participant.observe(client);
+            }
             return client;
         };
     }

@@ -29,7 +29,7 @@ public final class Participants {
     private Participants() {}
 
     /** The participants that the test needs. They may build images here. */
-    public static List<Participant> of(RunContext run) {
+    public static List<Participant> of(RunContext run, boolean leaveRunning) {
         Test test = run.test;
         List<Participant> all = new ArrayList<>();
         test.settings().find(Setting.BACKUP_AT).ifPresent(at -> all.add(new BackupDrill(run, at)));
@@ -57,7 +57,9 @@ public final class Participants {
         if (!test.monitoring().equals(Monitoring.NONE)) {
             all.add(new Monitor(test, run.provider, run.folder, run.progress, run::isStopped));
         }
-        all.addAll(CheckRunner.of(test, run.folder, run.progress, run::isStopped));
+        CheckRunner checks = new CheckRunner(
+                test, run.folder, run.progress, run::isStopped, name -> LiveCheck.stopAtCheck(run, name));
+        all.addAll(checks.participants(leaveRunning));
         // The probes come last, because a repeated write must not reach any check, log or assertion.
         if (all.contains(requests)) {
             all.add(new MemberProber(test, requests, run.folder, run.progress, run::isStopped, cluster -> {

@@ -73,6 +73,12 @@ public final class Setting<T> {
     /** The checks that a test states in Java. They have no option, and so no row in the table. */
     public static final Setting<List<NamedCheck>> CHECKS = new Setting<>("checks", null, Syntax.objects());
 
+    /** Whether controls may run on nodes that Faultline does not remove. */
+    public static final Setting<Boolean> ALLOW_CONTROLS = new Setting<>("allowControls", "false", flag());
+
+    /** Whether a failed assertion in the user's application counts even during faults. Other clients leave it unset. */
+    public static final Setting<Boolean> STRICT_ASSERTIONS = new Setting<>("strictAssertions", null, yesOrNo());
+
     /** The decisions that a replay follows. They have no option either. */
     public static final Setting<List<Decision>> DECISIONS = new Setting<>("decisions", null, Syntax.objects());
 

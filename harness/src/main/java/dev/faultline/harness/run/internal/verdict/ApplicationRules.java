@@ -37,7 +37,9 @@ final class ApplicationRules {
         if (traffic.isEmpty()) {
             return List.of();
         }
-        List<CheckRecord> checks = CheckRecord.read(run.folder());
+        List<CheckRecord> checks = CheckRecord.read(run.folder()).stream()
+                .filter(check -> check.phase() != CheckRecord.Phase.REPORTED)
+                .toList();
         for (Window fault : run.faults().faults()) {
             List<String> targets = run.test().topology().entryAmong(fault.targets());
             long from = fault.injectStart() - LEAD_NANOS;

@@ -128,8 +128,8 @@ enum Cause {
                     + " succeeded. If you have one, read the load's output in own-load-N.log."),
     LOAD_MISSED_FAULT(
             TEST,
-            "Make the load send requests without long pauses, or use a longer --fault-hold. For faults on"
-                    + " clients, it must use every address in FAULTLINE_ADDRESSES."
+            "Make the load send requests without long pauses, or use a longer --fault-hold. An endless load must use"
+                    + " all of FAULTLINE_ADDRESSES."
                     + " With ChaosContainers, aim faults only at containers that the load uses."),
     NOTHING_TESTED(
             TEST,
@@ -149,6 +149,7 @@ enum Cause {
             TEST,
             "Check that the requests of the load succeed. If the condition is rare, use a longer --time-limit or"
                     + " other faults."),
+    CONTROL_NOT_DETECTED(TEST, "Correct the check, or make its control break the rule."),
     LOAD_UNOBSERVED(TEST, "Declare a client, or make the load end by itself and fail on errors."),
     OVERLOAD_UNDECIDED(
             TEST,

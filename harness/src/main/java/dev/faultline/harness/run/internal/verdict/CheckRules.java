@@ -8,6 +8,7 @@ import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckRecord.Phase;
 import dev.faultline.harness.store.internal.CheckRecord.When;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The rule that the user's named checks hold. */
+/** The rules that the user's named checks hold, and can fail. */
 final class CheckRules {
     private CheckRules() {}
 
@@ -32,22 +33,30 @@ final class CheckRules {
         List<CheckHistory> open = new ArrayList<>();
         long recoveryNanos = Math.round(run.test().recoveryTimeSeconds() * 1e9);
         for (CheckHistory check : run.checks()) {
-            // The quotes keep one known symptom from matching another check whose name begins alike.
-            check.violation(run.faults(), recoveryNanos)
-                    .ifPresentOrElse(
-                            record -> violations.putIfAbsent(check.quoted(), sentence(record, run)),
-                            () -> (check.held() ? held : open).add(check));
+            Optional<CheckRecord> violation = check.violation(run.faults(), recoveryNanos);
+            if (violation.isPresent()) {
+                // The quotes keep one known symptom from matching another check whose name begins alike.
+                String sentence = sentence(violation.get(), run);
+                if (violations.putIfAbsent(check.quoted(), sentence) == null && violations.size() > 1) {
+                    results.add(new Result.Remark(sentence));
+                }
+                violation.get().stack().forEach(frame -> results.add(new Result.Remark("at " + frame)));
+            } else if (check.isReported() && check.has(Outcome.FAILED)) {
+                results.add(new Result.Remark("assertions in your load failed during the warm-up, a fault or its"
+                        + " recovery, where they count only in a load given to repeat()" + output(check.last())));
+            } else {
+                (check.held() ? held : open).add(check);
+            }
         }
         List<Result> silences = new ArrayList<>();
         for (CheckHistory check : List.copyOf(held)) {
             Optional<Result> silence =
-                    silence(check, record -> CheckHistory.isUndisturbed(record, run.faults(), recoveryNanos));
+                    silence(run, check, record -> CheckHistory.isUndisturbed(record, run.faults(), recoveryNanos));
             silence.ifPresent(silences::add);
             silence.filter(Result.Doubt.class::isInstance).ifPresent(doubt -> held.remove(check));
         }
         results.add(new Result.Check(finding(violations, held, open), Cause.CHECK_FALSE));
         results.addAll(silences);
-        violations.values().stream().skip(1).map(Result.Remark::new).forEach(results::add);
         Predicate<CheckHistory> optional = check -> check.isReported() && !check.has(Outcome.REQUIRED);
         open.stream().filter(optional.negate()).map(CheckRules::doubt).forEach(results::add);
         names(held.stream())
@@ -64,18 +73,39 @@ final class CheckRules {
         return results;
     }
 
+    /** A check that held and has a control must have turned false after that control. */
+    static List<Result> failedUnderControl(StoredRun run) {
+        List<Result> results = new ArrayList<>();
+        List<String> held = run.checks().stream()
+                .filter(CheckHistory::held)
+                .map(CheckHistory::name)
+                .toList();
+        for (CheckHistory check : CheckHistory.of(CheckRecord.readAll(run.folder()).stream()
+                .filter(record -> record.phase() == Phase.CONTROL && held.contains(record.name()))
+                .toList())) {
+            if (check.has(Outcome.FALSE)) {
+                String clause = check.quoted() + " was seen to fail after its control";
+                results.addAll(List.of(new Result.SeenToFail(check.name()), new Result.Evidence(clause)));
+            } else {
+                String sentence = "nothing shows that the check " + check.quoted() + " can fail" + output(check.last());
+                results.add(new Result.Doubt(Cause.CONTROL_NOT_DETECTED, sentence, null, check.name()));
+            }
+        }
+        return results;
+    }
+
     /**
      * Counts the evaluations without an answer. A busy database may refuse a few, but three that are over a tenth of
      * those on a healthy system may be the check's way of saying false.
      */
-    private static Optional<Result> silence(CheckHistory check, Predicate<CheckRecord> healthy) {
+    private static Optional<Result> silence(StoredRun run, CheckHistory check, Predicate<CheckRecord> healthy) {
         List<CheckRecord> all = check.underLoad();
         List<CheckRecord> silent = all.stream()
                 .filter(record -> record.outcome() == Outcome.NO_ANSWER)
                 .toList();
         List<CheckRecord> unexcused = silent.stream().filter(healthy).toList();
         long tried = all.stream().filter(healthy).count();
-        if (unexcused.size() >= 3 && 10L * unexcused.size() > tried) {
+        if (run.behavior().requiresEvidence() && unexcused.size() >= 3 && 10L * unexcused.size() > tried) {
             String sentence = "the check " + check.quoted() + " gave no answer in " + unexcused.size() + " of " + tried
                     + " evaluations outside faults" + output(unexcused.get(0));
             return Optional.of(new Result.Doubt(Cause.CHECK_UNANSWERED, sentence, null, check.name()));

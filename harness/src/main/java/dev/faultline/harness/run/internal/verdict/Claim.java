@@ -77,7 +77,7 @@ enum Claim {
                         TierRules::membersAnswerAgain,
                         FailoverRules::servedBetweenFaults,
                         MissingFaults::finalRestart);
-            case CHECKS -> List.of(Rule.required(CheckRules::held));
+            case CHECKS -> List.of(Rule.required(CheckRules::held), CheckRules::failedUnderControl);
             case OBJECTIVES ->
                 List.of(
                         DrillRules::overloadEnded,

@@ -93,6 +93,7 @@ record ClaimResults(Claim claim, List<Result> results) {
                         .limit(PROBLEMS_MAX)
                         .toList(),
                 Stream.concat(all(Result.Exempt.class).map(Result.Exempt::reason), gaps())
-                        .toList());
+                        .toList(),
+                all(Result.SeenToFail.class).map(Result.SeenToFail::check).toList());
     }
 }

@@ -29,6 +29,12 @@ final class OwnLoadRules {
         List<Result> results = new ArrayList<>();
         for (Load load : loads) {
             failure(load, run.faults()).ifPresent(how -> results.add(failed(load, how)));
+            Kind replies = load.replies();
+            for (String node :
+                    replies == null ? List.<String>of() : new ReturnToService(List.of(replies)).untested(replies)) {
+                results.add(
+                        new Result.NotChecked(name(load) + " on " + node + " after the recovery (too few replies)"));
+            }
         }
         if (loads.stream().allMatch(load -> load.traffic().isEmpty())) {
             return results;
@@ -79,13 +85,23 @@ final class OwnLoadRules {
             case HUNG ->
                 List.of(failed(
                         load, "was still waiting for a reply after the recovery time; give its requests a timeout"));
-            case STOPPED, NOT_SERVED -> withoutExitCode(run, load);
+            case STOPPED, NOT_SERVED -> withoutExitCode(run, load, "it was still running");
+            case CANNOT_FAIL ->
+                withoutExitCode(
+                        run,
+                        load,
+                        "it exits with 0 even when the entry is cut off; make it fail on errors, in k6 with"
+                                + " thresholds: {http_req_failed: ['rate<0.01']}");
+            case REJECTED ->
+                withoutExitCode(
+                        run,
+                        load,
+                        "it exits with 0 although all replies of a node are 4xx; make it fail on them, as curl -f does");
         };
     }
 
-    private static List<Result> withoutExitCode(StoredRun run, Load load) {
-        Result open =
-                new Result.NotChecked("whether " + name(load) + " passes after the recovery (it was still running)");
+    private static List<Result> withoutExitCode(StoredRun run, Load load, String reason) {
+        Result open = new Result.NotChecked("whether " + name(load) + " passes after the recovery (" + reason + ")");
         if (load.replies() != null) {
             return List.of(new Result.Evidence(name(load) + " got successful HTTP replies after the recovery"), open);
         }
@@ -98,7 +114,7 @@ final class OwnLoadRules {
                         : new Result.Doubt(
                                 Cause.LOAD_UNOBSERVED,
                                 "nothing shows that " + name(load)
-                                        + " was served again: it did not end, and Faultline saw no successful HTTP reply"));
+                                        + " was served again: Faultline saw no successful HTTP reply, and " + reason));
     }
 
     private static Result failed(Load load, String how) {

@@ -74,6 +74,9 @@ sealed interface Result {
         }
     }
 
+    /** A check of the user's that its control made false. */
+    record SeenToFail(String check) implements Result {}
+
     /** A clause for the line of a VALID verdict, which says what the verdict tolerates. */
     record Excuse(String clause) implements Result {}
 

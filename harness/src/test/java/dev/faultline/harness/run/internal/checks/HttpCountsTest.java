@@ -50,7 +50,7 @@ class HttpCountsTest {
                 ("5".repeat(firstErrors) + then.repeat(1000)).chars().iterator();
         AtomicInteger polls = new AtomicInteger();
 
-        Kind replies = counts.awaitService(0.1, Duration.ofSeconds(10), () -> {
+        Kind replies = counts.awaitService(0.1, 0, Duration.ofSeconds(10), () -> {
             if (polls.incrementAndGet() % pollsPerRequest == 0) {
                 exchange(script.next());
             }
@@ -66,7 +66,7 @@ class HttpCountsTest {
         sample(before);
         faultsBegan = true;
         sample(0);
-        Kind replies = counts.awaitService(0.1, Duration.ofSeconds(2), () -> {
+        Kind replies = counts.awaitService(0.1, 0, Duration.ofSeconds(2), () -> {
             sample(after);
             return false;
         });
@@ -77,7 +77,7 @@ class HttpCountsTest {
     void a_node_that_hangs_after_one_reply_is_not_served() {
         exchange('2');
         AtomicInteger polls = new AtomicInteger();
-        Kind replies = counts.awaitService(0.1, Duration.ofSeconds(20), () -> {
+        Kind replies = counts.awaitService(0.1, 0, Duration.ofSeconds(20), () -> {
             exchange(polls.incrementAndGet() == 1 ? '2' : '-');
             return false;
         });
@@ -88,11 +88,30 @@ class HttpCountsTest {
     void stray_errors_in_a_large_sample_do_not_prolong_the_wait() {
         sample(0);
         AtomicInteger polls = new AtomicInteger();
-        counts.awaitService(0.1, Duration.ofSeconds(2), () -> {
+        counts.awaitService(0.1, 0, Duration.ofSeconds(2), () -> {
             sample(4);
             return polls.incrementAndGet() > 1;
         });
         assertThat(polls).hasValue(1);
+    }
+
+    /** Each digit is the first of the statuses that one node returns. */
+    @ParameterizedTest
+    @CsvSource({"22, 22, false", "22, 24, true", "44, 44, true", "24, 24, false", "24, 42, false"})
+    void a_node_that_begins_to_reject_everything_needs_a_successor(String before, String after, boolean rejects) {
+        reply(before);
+        faultsBegan = true;
+        Kind replies = counts.awaitService(0.1, 0, Duration.ofSeconds(2), () -> {
+            reply(after);
+            return false;
+        });
+        assertThat(counts.onlyRejects()).isEqualTo(rejects).isEqualTo(replies == null);
+    }
+
+    private void reply(String statuses) {
+        for (int i = 0; i < statuses.length(); i++) {
+            counts.add("n" + i, 200, 200, 0, statuses.charAt(i) == '4' ? 200 : 0);
+        }
     }
 
     private void sample(int errorsOnN5) {

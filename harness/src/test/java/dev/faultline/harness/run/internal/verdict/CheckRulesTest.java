@@ -63,6 +63,11 @@ class CheckRulesTest {
             ALWAYS     | REPORTED REQUIRED 0                   | unknown check-unanswered
             SOMETIMES  | REPORTED FALSE 4                      | valid
             SOMETIMES  | REPORTED REQUIRED 0, REPORTED FALSE 4 | unknown check-never-held
+            ALWAYS     | REPORTED FAILED 4, REPORTED FAILED 15 | valid
+            ALWAYS     | REPORTED FAILED 4, REPORTED FAILED 17 | invalid check-false
+            ALWAYS     | FINAL TRUE 21, CONTROL FALSE 22       | valid
+            ALWAYS     | FINAL TRUE 21, CONTROL TRUE 22        | unknown control-not-detected
+            EVENTUALLY | CONTROL NO_ANSWER 0, FINAL TRUE 21    | unknown control-not-detected
             """)
     void the_results_of_a_check_decide_the_verdict(When when, String results, String expected) throws IOException {
         assertThat(codes(withCheck(when, results))).isEqualTo(expected);
@@ -145,6 +150,8 @@ class CheckRulesTest {
     @ParameterizedTest
     @CsvSource({
         "PASSED, , valid",
+        "CANNOT_FAIL, , unknown load-unobserved",
+        "REJECTED, , unknown load-unobserved",
         "STOPPED, 50, valid",
         "STOPPED, , unknown load-unobserved",
         "PASSED, 50 9, unknown load-failed",
@@ -238,7 +245,8 @@ class CheckRulesTest {
                             Outcome.valueOf(words[1]),
                             from,
                             from + SECOND,
-                            "row 1\nrow 2\n");
+                            "row 1\nrow 2\n",
+                            List.of());
                 })
                 .toList();
         return new EditedRun().file(folder -> CheckRecord.append(folder, records));

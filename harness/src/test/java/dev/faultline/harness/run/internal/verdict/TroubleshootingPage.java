@@ -159,6 +159,7 @@ final class TroubleshootingPage {
                     FAULT_WITHOUT_LOAD,
                     LOAD_FAILED,
                     LOAD_WITHOUT_EFFECT,
+                    CONTROL_NOT_DETECTED,
                     LOAD_UNOBSERVED,
                     LOAD_MISSED_FAULT,
                     FAULT_NOT_HEALED,

@@ -19,23 +19,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UnansweredChecksTest {
     @ParameterizedTest
     @CsvSource({
-        "4, 14, 1, unknown",
-        "3, 29, 17, unknown",
-        "3, 30, 17, valid",
-        "2, 4, 1, valid",
-        "9, 9, 4, valid",
-        "9, 9, 15, valid"
+        "4, 14, 1, unknown, 0.6.0",
+        "3, 29, 17, unknown, 0.6.0",
+        "4, 14, 1, valid, 0.5.0",
+        "3, 30, 17, valid, 0.6.0",
+        "2, 4, 1, valid, 0.6.0",
+        "9, 9, 4, valid, 0.6.0",
+        "9, 9, 15, valid, 0.6.0"
     })
     void only_repeated_silence_on_a_healthy_system_is_unknown(
-            int silent, int all, long second, String expected, @TempDir Path directory) throws IOException {
+            int silent, int all, long second, String expected, String release, @TempDir Path directory)
+            throws IOException {
         long at = second * 1_000_000_000;
         List<CheckRecord> records = new ArrayList<>();
         for (int i = 0; i <= all; i++) {
             Outcome outcome = i < silent ? Outcome.NO_ANSWER : Outcome.TRUE;
-            records.add(new CheckRecord("stock", When.ALWAYS, i < all ? Phase.LOAD : Phase.FINAL, outcome, at, at, ""));
+            records.add(new CheckRecord(
+                    "stock", When.ALWAYS, i < all ? Phase.LOAD : Phase.FINAL, outcome, at, at, "", List.of()));
         }
 
         VerdictRecord verdict = new EditedRun()
+                .test("faultline", release)
                 .file(folder -> CheckRecord.append(folder, records))
                 .verdict(directory);
 

@@ -57,6 +57,9 @@ public final class PackCommand implements Callable<Integer> {
             description = "Also packs this file or directory, with any secrets in it. You can repeat this option.")
     List<Path> includes = new ArrayList<>();
 
+    @Option(names = "--allow-secrets", description = "Packs a run whose own files contain secrets.")
+    boolean allowSecrets;
+
     @Option(names = "--output", paramLabel = "FILE", description = "The zip file. Default: SYSTEM-WORKLOAD-TIME.zip.")
     @Nullable
     Path output;
@@ -183,7 +186,9 @@ public final class PackCommand implements Callable<Integer> {
                 }
                 zip.finishWith(folder.path());
             }
-            SecretSearch.warnings(test, partial).forEach(warning -> console.line("  warning    " + warning));
+            List<String> included = packed.stream().map(test::nameInZip).toList();
+            SecretSearch.warnings(test, partial, entry -> allowSecrets || included.contains(entry))
+                    .forEach(warning -> console.line("  warning    " + warning));
             Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(partial);

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
@@ -22,7 +23,11 @@ import java.util.zip.ZipFile;
 final class SecretSearch {
     private SecretSearch() {}
 
-    static List<String> warnings(PackedTest test, Path file) throws IOException {
+    /**
+     * @param allowed whether the user has accepted secrets in the entry of this name
+     * @throws IllegalArgumentException if another entry contains one
+     */
+    static List<String> warnings(PackedTest test, Path file, Predicate<String> allowed) throws IOException {
         List<String> warnings = new ArrayList<>();
         Map<String, String> variables = new HashMap<>(System.getenv());
         variables.putAll(test.variables().values());
@@ -45,7 +50,13 @@ final class SecretSearch {
                     in.transferTo(out);
                 }
                 if (masked.getValue() != entry.getCrc()) {
-                    warnings.add(entry.getName().replaceFirst("[^/]*/", "") + " contains a secret");
+                    String name = entry.getName().replaceFirst("[^/]*/", "");
+                    if (!allowed.test(name)) {
+                        throw new IllegalArgumentException(
+                                "RUN: " + name
+                                        + " contains a secret, so nothing was packed; remove the secret, or pass --allow-secrets");
+                    }
+                    warnings.add(name + " contains a secret");
                 }
             }
         }

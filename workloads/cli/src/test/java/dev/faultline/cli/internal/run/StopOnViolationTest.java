@@ -58,7 +58,7 @@ class StopOnViolationTest {
 
     @Test
     void a_workload_that_is_checked_only_afterwards_says_that_a_violation_cannot_stop_it() {
-        String note = "--stop-on-violation cannot act: the workload set is checked only after the run";
+        String note = "--stop-on-violation cannot act on the workload set, which is checked only after the run";
         for (String mode : List.of("--test-count=1", "--test-count=2", "--dry-run")) {
             assertThat(shortRun("set", mode, "--stop-on-violation")).as(mode).containsOnlyOnce(note);
         }

@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.clients.internal.http.Condition.Truth;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +21,21 @@ record Clause(Selector place, boolean present, Optional<Comparison> comparison) 
     private static final String START = "(?:[/$]|(?:header|cookie)\\s+)";
     private static final String OPERATOR = "[=!<>]=|[=<>]|(?<=\\s)matches(?=\\s)";
 
-    /** Only a name in brackets may contain the characters of an operator. */
-    private static final String LETTER = "\\['[^']*']|\\[\"[^\"]*\"]|[^\\s=<>!]";
+    private static final String BRACKETED = "\\['[^']*']|\\[\"[^\"]*\"]";
+    private static final String LETTER = BRACKETED + "|[^\\s=<>!]";
 
-    private static final Pattern PRESENCE = Pattern.compile("(no|has)\\s+(" + START + "(?:" + LETTER + ")*+)");
+    /** A name may contain the characters of an operator, unless it then reads as a comparison with a value. */
+    private static final Pattern PRESENCE = Pattern.compile(
+            "(no|has)\\s+(" + START + "(?:" + BRACKETED + "|(?!=+[^=/]|(?<!/)[<>](?:-?[\\d.]+$|[\"']))\\S)*+)");
+
+    /** An equality whose name contains such characters, as {@code /a->b=up} and {@code /List<Long>=1} do. */
+    private static final Pattern EQUALITY =
+            Pattern.compile("(?s)(?!\\$)(?![^=]*(?:\\s(?i:and|or|matches)\\s|&&|\\|\\||,\\s))(" + START
+                    + "(?:<\\w[^=<>]*>|[<>!](?!\\s*=)|[^=<>!])*?)\\s*(==?)\\s*(.*)");
+
+    /** The part of a JSON Pointer before what may be meant as an index, a wildcard or an operator. */
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?=/)([^\\s=]*?)(?:/?\\[[\\d*]+]|/\\*|([<>]))");
+
     private static final Pattern COMPARISON = Pattern.compile("(?s)(output|" + START + "(?:" + LETTER
             + "| (?!matches\\s)(?=[^\\s=<>!/$]))*+)\\s*(" + OPERATOR + ")\\s*(.*)");
 
@@ -51,7 +63,7 @@ record Clause(Selector place, boolean present, Optional<Comparison> comparison) 
 
     private static Clause of(String text, String others) {
         Matcher presence = PRESENCE.matcher(text);
-        Matcher compared = COMPARISON.matcher(text);
+        Matcher compared = (EQUALITY.matcher(text).matches() ? EQUALITY : COMPARISON).matcher(text);
         if (!presence.matches() && !compared.matches()) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" must be " + others + " or tests joined by \"and\": has /a,"
@@ -71,9 +83,6 @@ record Clause(Selector place, boolean present, Optional<Comparison> comparison) 
     Clause {
         long wildcards =
                 place.steps().stream().filter(step -> step.name().isEmpty()).count();
-        if (place.text().matches("(?=/).*(/\\*(/.*)?|\\[[\\d*]+].*)")) {
-            throw new IllegalArgumentException("must use a JSONPath such as $.items[0] for brackets and *");
-        }
         if (comparison.isEmpty()
                 && place.isInBody()
                 && wildcards == place.steps().size()) {
@@ -138,6 +147,9 @@ record Clause(Selector place, boolean present, Optional<Comparison> comparison) 
     /** @param content a JSON document, or any other text as one string */
     Truth on(JsonNode content, boolean isJson) {
         Optional<JsonNode> found = place.find(content);
+        if (found.isEmpty() && isMisread(content)) {
+            return Truth.UNDECIDED;
+        }
         if (!present) {
             // An error page lacks every field, so only a JSON document can show that one is missing.
             return content.isContainerNode() ? Truth.of(found.isEmpty()) : Truth.UNDECIDED;
@@ -148,6 +160,26 @@ record Clause(Selector place, boolean present, Optional<Comparison> comparison) 
         return unreadable
                 ? Truth.UNDECIDED
                 : Truth.of(found.filter(this::accepts).isPresent());
+    }
+
+    /** Whether the document shows that {@code /a[0]} or {@code /a>b} is not meant as a name, since "a" is a list or a number. */
+    private boolean isMisread(JsonNode content) {
+        Matcher start = AMBIGUOUS.matcher(place.text());
+        return start.lookingAt()
+                && (start.group(1).isEmpty() ? Selector.WHOLE : Selector.of(start.group(1)))
+                        .find(content)
+                        .filter(start.group(2) == null ? JsonNode::isArray : JsonNode::isNumber)
+                        .isPresent();
+    }
+
+    /** Adds the condition to an answer that does not meet it. */
+    static String explain(String condition, Outcome outcome, String answer) {
+        if (outcome == Outcome.FALSE || outcome == Outcome.FAILED) {
+            return "expected " + condition + ", but got: " + answer;
+        }
+        return outcome == Outcome.NO_ANSWER && condition.matches("(?s).*/\\S*(\\[[\\d*]+]|(?<=/)\\*).*")
+                ? "for a list, " + condition + " needs a JSONPath such as $.items[0]; got: " + answer
+                : answer;
     }
 
     private boolean accepts(JsonNode found) {

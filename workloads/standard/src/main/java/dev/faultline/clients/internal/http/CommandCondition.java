@@ -14,12 +14,14 @@ public final class CommandCondition {
     private static final Pattern FORM =
             Pattern.compile("(?s)(?:exit\\s+(1?\\d?\\d|2[0-4]\\d|25[0-5])(?:\\s+(?:and\\s+)?|$))?(.*)");
 
+    private final String text;
     private final int exitCode;
     private final String tests;
     private final Set<Clause> clauses;
 
     /** @throws IllegalArgumentException with a one-line message */
     public CommandCondition(String text) {
+        this.text = text;
         Matcher form = FORM.matcher(text.strip());
         boolean hasCode = form.matches() && form.group(1) != null;
         exitCode = hasCode ? Integer.parseInt(form.group(1)) : 0;
@@ -31,6 +33,11 @@ public final class CommandCondition {
             throw new IllegalArgumentException(
                     "\"" + text + "\" must test the output, because a command has no headers");
         }
+    }
+
+    /** Adds the condition to an answer that does not meet it. */
+    public String explain(Outcome outcome, String answer) {
+        return Clause.explain(text, outcome, answer);
     }
 
     public int exitCode() {

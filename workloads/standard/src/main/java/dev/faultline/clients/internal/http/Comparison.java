@@ -16,7 +16,7 @@ record Comparison(String operator, String operand) {
 
     /** The rest of a mistyped operator, or a further test that was not recognized as one. */
     private static final Pattern NO_VALUE = Pattern.compile(
-            "(?i)^([=~]|[<>!]\\s*-?\\d)|(\\s(and|or)\\s|&&|\\|\\||,\\s)\\s*(((no|has)\\s+)?([/$]|output\\b)|[\\w.-]*\\s*[=<>!]|exit \\d)");
+            "(?i)^([=~]|[<>!]\\s*-?\\d)|(\\s(and|or)\\s|&&|\\|\\||,\\s)\\s*(((no|has)\\s+)?([/$]|output\\b)|(?<!,\\s)[\\w.-]*\\s*[=<>!]|exit \\d)");
 
     /** Less than the distance between any two numbers. */
     private static final BigDecimal STEP = BigDecimal.ONE.movePointLeft(200);
@@ -24,6 +24,10 @@ record Comparison(String operator, String operand) {
     /** @throws IllegalArgumentException with the end of a sentence about the condition */
     static Comparison of(String operator, String operand) {
         Comparison parsed = new Comparison(operator.equals("==") ? "=" : operator, operand);
+        if (operator.equals("=") && operand.matches("[<>!]\\s*-?\\d.*")) {
+            throw new IllegalArgumentException(
+                    "must use the operator " + operand.charAt(0) + "=, or have quotes around the value " + operand);
+        }
         boolean unclear = NO_VALUE.matcher(operand).find() || (operator.equals("!=") && !operand.matches("\\S+"));
         if (unclear && parsed.text().equals(operand)) {
             throw new IllegalArgumentException(

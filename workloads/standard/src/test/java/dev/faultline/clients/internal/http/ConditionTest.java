@@ -35,6 +35,15 @@ class ConditionTest {
             /a="x or /b=2"       | {"a": "x or /b=2"}   | {"a": "x"}
             /first name=Ann      | {"first name":"Ann"} | {}
             no $['a>0']          | {"a": 1}             | {"a>0": 1}
+            /a->b=up             | {"a->b": "up"}       | {"a->b": "down"}
+            /over>100=0          | {"over>100": 0}      | {"over>100": 1}
+            /List<Long>=1        | {"List<Long>": 1}    | {"List<Long>": 2}
+            no /a>b and has /ok! | {"ok!": 1}           | {"ok!": 1, "a>b": 1}
+            has /YQ==            | {"YQ==": 1}          | {}
+            no /items[0].id      | {}                   | {"items[0].id": "missing"}
+            /rights/*=all        | {"rights":{"*":"all"}} | {"rights": {}}
+            $['a=b']=1           | {"a=b": 1}           | {"a=b": 2}
+            /a=public, max-age=5 | {"a": "public, max-age=5"} | {"a": "public"}
             $.a[*].b=[1]         | {"a": [{"b": 1}]}    | {"a": []}
             /a matches ^x=\\d+$  | {"a": "x=12"}        | {"a": "x=12a"}
             output matches in sync | all in sync        | behind
@@ -57,12 +66,11 @@ class ConditionTest {
             /a=1 or /b=2         | join tests with "and"
             /a=1 and b=2         | join tests with "and"
             /a!=failed or lost   | quotes
-            /a=>5                | quotes
+            /a=>5                | the operator >=
+            /a =< 5              | the operator <=
             /a<5s                | a number after <
             /a matches (         | regular expression
             output matches .*    | at least one character
-            no /errors[0]        | JSONPath
-            no /items/*/error    | JSONPath
             has $                | a field or an index
             $.a[*]!=0            | a list
             /a>5 and $.a<=5      | can never hold
@@ -72,6 +80,15 @@ class ConditionTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Condition.of(text))
                 .withMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no /items[0], JSONPath", "no /items/*/error, JSONPath", "no /lag>limit, ''"})
+    void a_name_that_the_document_shows_to_be_an_expression_gives_no_answer(String text, String advice) {
+        CommandCondition condition = new CommandCondition(text);
+
+        assertThat(condition.on("{\"items\": [{\"error\": 1}], \"lag\": 7}")).isEqualTo(Outcome.NO_ANSWER);
+        assertThat(condition.explain(Outcome.NO_ANSWER, "")).contains(advice);
     }
 
     @Test
@@ -112,6 +129,9 @@ class ConditionTest {
                         .containsAnyOf("must", "can never hold")
                         .hasLineCount(1);
                 continue;
+            }
+            if (text.matches(".*(no|has) /\\S*[<>]x.*")) {
+                continue; // This tests a field named "a>x", which the tables above cover.
             }
             accepted++;
             assertThat(replies.stream().map(condition::test).distinct())
