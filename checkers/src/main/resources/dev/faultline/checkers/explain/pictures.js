@@ -22,20 +22,17 @@ const create = (tag, className, ...content) => {
 /** @type {(text: string, pressed: boolean, onclick: () => void) => HTMLElement} */
 const toggle = (text, pressed, onclick) => Object.assign(create('button', '', text), {ariaPressed: String(pressed), onclick});
 
-const pictures = select(document, '.pictures .picture');
-
-/** @param {number} index */
-function showPicture(index) {
+/** @type {(pictures: HTMLElement[], index: number) => void} */
+const showPicture = (pictures, index) => {
   if (pictures[index]) pictures.forEach((picture, i) => picture.classList.toggle('away', i !== index));
-}
+};
 
-/** @param {number} current the picture that gets these buttons */
-function chooser(current) {
-  return create('div', 'chooser', ...pictures.map((picture, index) => toggle(picture.dataset.label ?? '', index === current, () => {
-    document.dispatchEvent(new CustomEvent('faultline:picture', {detail: {index}}));
+/** @type {(pictures: HTMLElement[], current: number) => HTMLElement} */
+const chooser = (pictures, current) =>
+  create('div', 'chooser', ...pictures.map((picture, index) => toggle(picture.dataset.label ?? '', index === current, () => {
+    picture.dispatchEvent(new CustomEvent('faultline:picture', {detail: {index}, bubbles: true}));
     select(picture, '.chooser button')[index].focus();
   })));
-}
 
 /** @param {Drawing} drawing */
 function legendOf(drawing) {
@@ -106,16 +103,26 @@ const connectSteps = (picture, steps) => {
   });
 };
 
-showPicture(0);
-pictures.forEach((picture, index) => {
+/** @type {(picture: HTMLElement, index: number, pictures: HTMLElement[]) => void} */
+const mountPicture = (picture, index, pictures) => {
   /** @type {{views: View[], steps: Mark[]}} */
   const data = JSON.parse(select(picture, 'script')[0].textContent ?? '');
   const steps = data.steps.map((mark, i) => ({...mark, step: i + 1}));
-  if (pictures.length > 1) select(picture, '.account')[0].prepend(chooser(index));
+  if (pictures.length > 1) select(picture, '.account')[0].prepend(chooser(pictures, index));
   if (steps.length) {
     picture.classList.add('drawn');
     mountFigure(select(picture, 'figure')[0], data.views, steps);
   }
   connectSteps(picture, steps);
-});
-document.addEventListener('faultline:picture', event => showPicture(/** @type {CustomEvent} */ (event).detail.index));
+};
+
+// A hunt's page has a set of pictures for each finding.
+for (const set of select(document, '.pictures')) {
+  const pictures = select(set, '.picture');
+  showPicture(pictures, 0);
+  pictures.forEach(mountPicture);
+  document.addEventListener('faultline:picture', event => {
+    const isOwn = event.target === document || event.composedPath().includes(set);
+    if (isOwn) showPicture(pictures, /** @type {CustomEvent} */ (event).detail.index);
+  });
+}

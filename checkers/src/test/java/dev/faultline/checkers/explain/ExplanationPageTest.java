@@ -26,8 +26,8 @@ class ExplanationPageTest {
                 .contains("the history is not linearizable")
                 .contains("but process 0 (2)  write 2  had completed")
                 .contains("These 3 results are impossible together")
-                .contains("<code>read 1, but the register holds 2</code>")
-                .contains("<code>write 1</code> \u2192 <b>1</b>");
+                .contains("read 1, but the register holds 2")
+                .contains("A longest valid order, which ends in 2", "State after it: 1");
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.faultline.harness.report;
 
+import dev.faultline.checkers.explain.internal.PictureHtml;
+import dev.faultline.checkers.explain.internal.PictureAssets;
 import dev.faultline.harness.report.parts.PageHead;
 import dev.faultline.harness.report.parts.VerdictSign;
 import java.util.function.Consumer;
 
 /**
- * A page without script in the style of the index, for whatever is not about one run. It makes no request.
+ * A page in the style of the index, for whatever is not about one run. It makes no request.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
@@ -34,12 +36,14 @@ public final class PlainPage {
      */
     public static String draw(String title, String verdict, String footer, Consumer<Html> main) {
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
-        String styles = PageHead.resource("report.css") + PageHead.resource("index.css");
-        PageHead.draw(html, title, PageHead.icon(VerdictSign.of(verdict)), "", styles);
-        html.open("body").open("main").leaf("h1", title);
-        main.accept(html);
-        html.leaf("footer", footer);
-        return html.close().close().close().toString();
+        Html content = new Html();
+main.accept(content);
+String script = content.toString().contains(PictureHtml.START) ? PictureAssets.script() : "";
+String styles = PictureAssets.theme() + PageHead.resource("index.css") + PictureAssets.style();
+PageHead.draw(html, title, PageHead.icon(VerdictSign.of(verdict)), script, styles);
+html.open("body").open("main").leaf("h1", title).add(content).leaf("footer", footer).close();
+if (!script.isEmpty()) { html.open("script").verbatim(script).close(); }
+return html.close().close().toString();
     }
 
     /** Glyph and word of a verdict, in its colour. */

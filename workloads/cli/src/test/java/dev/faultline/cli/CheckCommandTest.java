@@ -286,7 +286,7 @@ class CheckCommandTest {
         Terminal.run("check", file("lost.edn", lost), "--model", "set-full", "--explain", pages.toString());
         assertThat(pages.resolve("lost.html"))
                 .content()
-                .contains("INVALID", "element 7 was lost", "class=\"bar wrong\"")
+                .contains("INVALID", "element 7 was lost", "\"look\":\"CROSS\"")
                 .doesNotContain("<script");
         assertThat(pages.resolve("lost.json")).exists();
     }

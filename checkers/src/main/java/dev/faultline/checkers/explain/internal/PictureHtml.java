@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 
 /** Writes pictures as HTML that is also well-formed XML. All text is in the markup; only the drawings need the script. */
 public final class PictureHtml {
-    private static final int TEXT_MAX = 1500;
+    /** A page that has this tag needs the script. */
+public static final String START = "<div class=\"pictures\">";
+
+private static final int TEXT_MAX = 1500;
     private static final String PAGE = """
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8"/><meta name="viewport" content="width=device-width,initial-scale=1"/>
@@ -38,7 +41,7 @@ public final class PictureHtml {
 
     /** @param clues lines that follow the steps of the first picture */
     public static String of(List<Picture> pictures, List<Line> clues) {
-        StringBuilder out = new StringBuilder("<div class=\"pictures\">");
+        StringBuilder out = new StringBuilder(START);
         for (int i = 0; i < pictures.size(); i++) {
             Picture picture = pictures.get(i);
             Data data = new Data(

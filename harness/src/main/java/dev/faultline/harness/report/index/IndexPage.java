@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.index;
 
+import dev.faultline.checkers.explain.internal.PictureAssets;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.Block;
@@ -39,7 +40,7 @@ record IndexPage(
         Filters filters = new Filters(here);
         String script = PageHead.resource("index.js");
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", served ? SERVED : FROM_DISK);
-        String styles = PageHead.resource("report.css") + PageHead.resource("index.css") + filters.style();
+        String styles = PictureAssets.theme() + PageHead.resource("index.css") + filters.style();
         PageHead.draw(html, title, PageHead.icon("#545c65", "F"), script, styles);
         html.open("body").leaf("a", "Skip to the runs", "class", "skip", "href", "#runs");
         html.open("main").leaf("h1", title);
@@ -64,8 +65,10 @@ record IndexPage(
     }
 
     /** One line that no filter changes. */
-    static String totals(List<IndexedRun> runs) {
-        if (runs.isEmpty()) {
+    static String totals(List<IndexedRun> all) {
+List<IndexedRun> runs = all.stream().filter(run -> run.hunt() == null).toList();
+int ofHunts = all.size() - runs.size();
+        if (all.isEmpty()) {
             return "No runs are stored here.";
         }
         Map<RunState, Integer> counts = new EnumMap<>(RunState.class);
@@ -79,7 +82,7 @@ record IndexPage(
         List<String> parts = new ArrayList<>();
         counts.forEach((state, count) -> parts.add(
                 Figures.count(count) + " " + state.word() + foreseen(state, count, surprises.getOrDefault(state, 0))));
-        return Figures.count(runs.size(), "run", "runs") + ": " + String.join(", ", parts);
+        return Figures.count(runs.size(), "run", "runs") + ": " + String.join(", ", parts) + (ofHunts == 0 ? "" : "; and " + Figures.count(ofHunts, "run", "runs") + " within hunts");
     }
 
     private static String foreseen(RunState state, int count, int surprises) {
@@ -91,7 +94,8 @@ record IndexPage(
     }
 
     private void table(Html html, Filters filters, long unexpected) {
-        html.open("table", "class", "stackable runs", "id", "runs")
+        html.open("div", "class", "card scroll");
+html.open("table", "class", "stackable runs", "id", "runs")
                 .open("thead")
                 .open("tr");
         for (String column : IndexRow.COLUMNS) {
@@ -108,7 +112,7 @@ record IndexPage(
         if (!rest.isEmpty()) {
             body(html, filters, "rest", pinned.isEmpty() ? "" : "Other runs, newest first", rest);
         }
-        html.close();
+        html.close().close();
     }
 
     private static void body(Html html, Filters filters, String id, String name, List<IndexedRun> runs) {

@@ -1,8 +1,10 @@
 package dev.faultline.harness.report.index;
 
+import java.util.stream.Stream;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -10,17 +12,7 @@ import java.util.List;
 
 /** Renders one run as a row of the index, with its verdict, system, faults and metrics. */
 final class IndexRow {
-    static final List<String> COLUMNS = List.of(
-            "verdict",
-            "reason",
-            "system, workload",
-            "faults",
-            "seed",
-            "ok operations",
-            "recovery time",
-            "lost writes",
-            "duration",
-            "started");
+    static final List<String> COLUMNS = Stream.of(List.of("verdict", "reason", "system, workload", "faults", "seed", "ok operations"), KeyMetric.FEATURED.stream().map(metric -> metric.word()).toList(), List.of("duration", "started")).flatMap(List::stream).toList();
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final int NAME_CHARS = 40;
@@ -45,7 +37,9 @@ final class IndexRow {
         }
         html.close();
         html.open("td", "data-l", "reason", "class", "rs").leaf("a", run.sentence(), "href", run.link());
-        if (!run.test().isEmpty()) {
+        if (run.hunt() != null) {
+html.open("small").leaf("a", "part of a hunt", "href", run.hunt().link()).close();
+} else if (!run.test().isEmpty()) {
             html.leaf("small", Shown.cut(run.test(), TEST_CHARS));
         }
         html.close();
@@ -55,8 +49,10 @@ final class IndexRow {
         cell(html, "seed", run.seed() == null ? Figures.DASH : Long.toString(run.seed()));
         IndexedRun.Measured measured = run.measured();
         cell(html, "ok operations", measured.ok() == null ? Figures.DASH : Figures.count(measured.ok()));
-        cell(html, "recovery time", recovered(measured));
-        cell(html, "lost writes", lost(measured));
+        for (int i = 0; i < KeyMetric.FEATURED.size(); i++) {
+String text = measured.metrics().isEmpty() ? KeyMetric.NOT_MEASURED : measured.metrics().get(i).text();
+cell(html, KeyMetric.FEATURED.get(i).word(), text.equals(KeyMetric.NOT_MEASURED) ? Figures.DASH : text);
+}
         cell(
                 html,
                 "duration",
@@ -84,25 +80,6 @@ final class IndexRow {
             html.leaf("small", "? " + Figures.count(run.unproved()) + " not proved", "class", "unsure");
         }
         html.close().close();
-    }
-
-    private static String recovered(IndexedRun.Measured measured) {
-        Long nanos = measured.recoveryNanos();
-        if (!measured.recovered()) {
-            return nanos == null || nanos == 0 ? "not seen" : "over " + Figures.duration(nanos);
-        }
-        return nanos == null ? Figures.DASH : Figures.duration(nanos);
-    }
-
-    private static String lost(IndexedRun.Measured measured) {
-        Long lost = measured.lost();
-        if (lost == null) {
-            return Figures.DASH;
-        }
-        if (lost == 0 && !measured.lostExactly()) {
-            return "partly measured";
-        }
-        return measured.lostExactly() ? Figures.count(lost) : "at least " + Figures.count(lost);
     }
 
     /** UTC. */

@@ -1,5 +1,10 @@
 package dev.faultline.harness.report.index;
 
+import java.util.List;
+import java.util.Set;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -20,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param unproved how many of the faults have no proof
  * @param measured what was measured; none when the run is not over
  * @param page the file in its folder that explains the verdict; empty if there is none
+ * @param rounds for a hunt, the folders of the runs that it names
+ * @param hunt the hunt that made this run, and whose verdict stands for it
  */
 record IndexedRun(
         String folder,
@@ -34,7 +41,7 @@ record IndexedRun(
         Map<String, Integer> faults,
         int unproved,
         Measured measured,
-        String page) {
+        String page, Set<String> rounds, @Nullable IndexedRun hunt) {
     static final Comparator<IndexedRun> NEWEST_FIRST = Comparator.comparing(IndexedRun::started)
             .reversed()
             .thenComparing(IndexedRun::folder, Comparator.reverseOrder());
@@ -47,27 +54,35 @@ record IndexedRun(
 
     /**
      * @param ok the number of successful operations; null if not counted
-     * @param recoveryNanos the longest recovery from a fault, or the recovery from the last heal if faults were not
-     *     measured separately; null without faults
-     * @param recovered false if recovery was not observed after some fault or at the end; {@code recoveryNanos} is then
-     *     a lower bound
-     * @param lost acknowledged writes known to be lost; null if not measured
-     * @param lostExactly false if more may have been lost
+     * @param metrics the featured metrics, or none
      * @param durationNanos how long operations ran, as far as recorded
      */
-    record Measured(
-            @Nullable Long ok,
-            @Nullable Long recoveryNanos,
-            boolean recovered,
-            @Nullable Long lost,
-            boolean lostExactly,
-            @Nullable Long durationNanos) {
-        static final Measured NOTHING = new Measured(null, null, true, null, true, null);
-    }
+    record Measured(@Nullable Long ok, List<KeyMetric> metrics, @Nullable Long durationNanos) {
+static final Measured NOTHING = new Measured(null, List.of(), null);
+}
+
+/**
+ * Assigns each run to its hunt. A hunt repeats and shrinks a round under the same seed, and none of these runs
+ * belongs to a named test.
+ */
+static List<IndexedRun> withHunts(List<IndexedRun> runs) {
+Map<String, IndexedRun> byFolder = new HashMap<>();
+runs.forEach(hunt -> hunt.rounds.forEach(round -> byFolder.put(round, hunt)));
+Map<String, List<IndexedRun>> bySeed = runs.stream().filter(run -> byFolder.containsKey(run.folder))
+.collect(Collectors.groupingBy(IndexedRun::seedOfTest, Collectors.mapping(run -> byFolder.get(run.folder), Collectors.toList())));
+return runs.stream().map(run -> bySeed.getOrDefault(run.seedOfTest(), List.of()).stream()
+.filter(hunt -> hunt.rounds.contains(run.folder) || (run.test.isEmpty() && !run.started.isBefore(hunt.started))).findFirst().map(run::of).orElse(run)).toList();
+}
+
+private String seedOfTest() { return system + " " + workload + " " + seed; }
+
+private IndexedRun of(IndexedRun owner) {
+return new IndexedRun(folder, started, state, expect, sentence, system, workload, test, seed, faults, unproved, measured, page, rounds, owner);
+}
 
     /** Whether the verdict is unexpected, which includes a pass where a failure was expected. */
     boolean unexpected() {
-        return state.judged() && !asExpected();
+        return state.judged() && !asExpected() && hunt == null;
     }
 
     boolean expectedFailure() {

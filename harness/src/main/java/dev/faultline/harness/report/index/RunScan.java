@@ -1,5 +1,8 @@
 package dev.faultline.harness.report.index;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunReader;
@@ -11,6 +14,8 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord.Counts;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.internal.RunLabel;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
+import dev.faultline.harness.store.MetricsRecord;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -51,36 +56,10 @@ public final class RunScan {
         this.now = now;
     }
 
-    /** {@code faults.json} without the measurements, which make up most of the file. */
-    record Faults(List<Fault> faults, FaultsRecord.@Nullable Recovery recovery) {}
-
-    record Fault(
-            String kind,
-            long injectStart,
-            @Nullable Long healEnd,
-            @Nullable Proof proof) {}
-
-    record Proof(boolean proved) {}
-
     /** {@code verdict.json} without the counterexample. */
-    record Verdict(
-            String verdict,
-            String sentence,
-            Map<String, Counts> operations,
-            @Nullable List<Found> findings) {
-        /** The lost writes that the workload's checker counted, if it counts them. */
-        @Nullable
-        Long lost() {
-            return findings != null
-                            && !findings.isEmpty()
-                            && findings.get(0).kind() != VerdictKind.UNKNOWN
-                            && findings.get(0).details().get("lost") instanceof Number lost
-                    ? lost.longValue()
-                    : null;
-        }
-    }
+record Verdict(String verdict, String sentence, Map<String, Counts> operations, List<Found> findings) {}
 
-    /** The totals of {@code hunt.json}. */
+/** The totals of {@code hunt.json}. */
     record Hunt(
             String system,
             long seed,
@@ -88,21 +67,13 @@ public final class RunScan {
             String sentence,
             double seconds,
             Map<String, Tally> workloads,
-            Map<String, Integer> faultsProved) {}
+            Map<String, Integer> faultsProved, List<Round> rounds, List<Finding> findings) {}
 
     record Tally(long ok) {}
 
-    /** The parts of {@code metrics.json} that summarize a run. */
-    record Metrics(List<UnderFault> recovery) {}
+    record Round(@Nullable String run) {}
 
-    record UnderFault(
-            @Nullable Recovered rto,
-            @Nullable Recovered recovery,
-            @Nullable Loss loss) {}
-
-    record Recovered(@Nullable Long nanos, long atLeast) {}
-
-    record Loss(long lost, boolean exact) {}
+record Finding(Round round) {}
 
     /** Newest first. */
     public List<IndexedRun> runs() throws IOException {
@@ -115,10 +86,10 @@ public final class RunScan {
             }
         }
         memory.keep(folders);
-        return folders.parallelStream()
+        return IndexedRun.withHunts(folders.parallelStream()
                 .map(folder -> memory.run(folder, modified(folder), now, this::run))
                 .sorted(IndexedRun.NEWEST_FIRST)
-                .toList();
+                .toList());
     }
 
     /** Links such as {@code latest} lead to runs that are listed under their own name. */
@@ -164,8 +135,7 @@ public final class RunScan {
     }
 
     private IndexedRun run(RunFolder folder, TestRecord test) throws IOException {
-        Faults faults =
-                Files.exists(folder.faults()) ? read(folder.faults(), Faults.class) : new Faults(List.of(), null);
+        FaultsRecord faults = Files.exists(folder.faults()) ? read(folder.faults(), FaultsRecord.class) : new FaultsRecord(List.of(), null, List.of());
         Map<String, Integer> kinds = new TreeMap<>();
         faults.faults().forEach(fault -> kinds.merge(String.valueOf(fault.kind()), 1, Integer::sum));
         int unproved = (int) faults.faults().stream()
@@ -198,7 +168,7 @@ public final class RunScan {
                 kinds,
                 verdict == null ? 0 : unproved,
                 verdict == null ? IndexedRun.Measured.NOTHING : measured(folder, test, faults, verdict),
-                page(folder));
+                page(folder), Set.of(), null);
     }
 
     private IndexedRun hunt(RunFolder folder) throws IOException {
@@ -212,7 +182,9 @@ public final class RunScan {
         }
         Map<String, Integer> faults = new TreeMap<>(hunt.faultsProved());
         faults.values().removeIf(count -> count == 0);
-        long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
+        // The results may have been moved since, so only the last two names of a path count.
+Set<String> rounds = Stream.concat(hunt.rounds().stream(), hunt.findings().stream().map(Finding::round)).flatMap(round -> Stream.ofNullable(round.run())).map(run -> run.replaceFirst(".*/(?=[^/]+/[^/]+$)", "")).collect(Collectors.toSet());
+long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
         return new IndexedRun(
                 relative(folder.path()),
                 started(folder.path(), null),
@@ -225,8 +197,8 @@ public final class RunScan {
                 hunt.seed(),
                 faults,
                 0,
-                new IndexedRun.Measured(ok, null, true, null, true, (long) (hunt.seconds() * 1e9)),
-                "hunt.html");
+                new IndexedRun.Measured(ok, List.of(), (long) (hunt.seconds() * 1e9)),
+                "hunt.html", rounds, null);
     }
 
     private static RunLabel label(RunFolder folder) throws IOException {
@@ -238,51 +210,18 @@ public final class RunScan {
         return Files.exists(folder.report()) ? "report.html#why" : "";
     }
 
-    private static IndexedRun.Measured measured(RunFolder folder, TestRecord test, Faults faults, Verdict verdict)
+    private static IndexedRun.Measured measured(RunFolder folder, TestRecord test, FaultsRecord faults, Verdict verdict)
             throws IOException {
         FaultsRecord.Recovery recovery = faults.recovery();
         Long recoveredAt = recovery == null ? null : recovery.recoveredAt();
         long end = (long) (test.timeLimitSeconds() * 1e9);
-        for (Fault fault : faults.faults()) {
+        for (FaultsRecord.Window fault : faults.faults()) {
             end = Math.max(end, fault.healEnd() == null ? fault.injectStart() : fault.healEnd());
         }
-        Metrics metrics =
-                Files.exists(folder.metrics()) ? read(folder.metrics(), Metrics.class) : new Metrics(List.of());
-        List<Recovered> recoveries = metrics.recovery().stream()
-                .map(fault -> fault.rto() == null ? fault.recovery() : fault.rto())
-                .filter(Objects::nonNull)
-                .toList();
-        if (recoveries.isEmpty()
-                && recovery != null
-                && recoveredAt != null
-                && !faults.faults().isEmpty()) {
-            recoveries = List.of(new Recovered(recoveredAt - recovery.healedAt(), 0));
-        }
-        List<Loss> losses = metrics.recovery().stream()
-                .map(UnderFault::loss)
-                .filter(Objects::nonNull)
-                .toList();
-        return new IndexedRun.Measured(
-                verdict.operations().values().stream().mapToLong(Counts::ok).sum(),
-                longest(recoveries),
-                (recovery == null || recoveredAt != null) && recoveries.stream().allMatch(r -> r.nanos() != null),
-                losses.isEmpty()
-                        ? verdict.lost()
-                        : Long.valueOf(losses.stream().mapToLong(Loss::lost).sum()),
-                losses.size() == metrics.recovery().size() && losses.stream().allMatch(Loss::exact),
-                recoveredAt == null ? end : Math.max(end, recoveredAt));
-    }
-
-    private static @Nullable Long longest(List<Recovered> recoveries) {
-        Long longest = null;
-        for (Recovered recovery : recoveries) {
-            long took = recovery.nanos() == null ? recovery.atLeast() : recovery.nanos();
-            if (longest == null || took > longest) {
-                longest = took;
-            }
-        }
-        return longest;
-    }
+        MetricsRecord metrics = Files.exists(folder.metrics()) ? read(folder.metrics(), MetricsRecord.class) : MetricsRecord.none();
+VerdictRecord findings = new VerdictRecord(verdict.verdict(), "", List.of(), verdict.findings(), List.of(), Map.of(), 0);
+return new IndexedRun.Measured(verdict.operations().values().stream().mapToLong(Counts::ok).sum(), KeyMetric.of(metrics, faults, findings), recoveredAt == null ? end : Math.max(end, recoveredAt));
+}
 
     private IndexedRun unread(Path path, @Nullable TestRecord test, RunState state, String why) {
         Path parent = path.getParent();
@@ -300,7 +239,7 @@ public final class RunScan {
                 Map.of(),
                 0,
                 IndexedRun.Measured.NOTHING,
-                page(new RunFolder(path)));
+                page(new RunFolder(path)), Set.of(), null);
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

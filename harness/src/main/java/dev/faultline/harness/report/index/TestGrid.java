@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.index;
 
+import java.util.stream.IntStream;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -26,7 +27,7 @@ final class TestGrid {
     private static final int ROWS_MAX = 200;
     private static final int PROBLEMS_MAX = 4;
     private static final int TEXT_CHARS = 400;
-    private static final int HEIGHT = 20;
+    
 
     private final List<TestTrack> tracks;
     private final Map<String, String> links = new HashMap<>();
@@ -75,19 +76,16 @@ final class TestGrid {
     }
 
     void draw(Html html) {
-        html.open("section", "id", "tests", "style", "--n:" + columns.size());
-        html.leaf("p", totals(tracks) + ".", "class", "totals");
+        html.leaf("p", totals(tracks) + ".", "class", "totals headline");
+html.open("section", "id", "tests", "class", "card", "style", "--n:" + columns.size());
         String first = columns.get(0).day();
         String last = columns.get(columns.size() - 1).day();
-        html.open("div", "class", "strip days q small")
-                .leaf(
-                        "p",
-                        "Results " + (first.equals(last) ? "of " + first : "from " + first + " to " + last)
-                                + ", with the newest on the right")
-                .open("div", "class", "cells", "aria-hidden", "true");
-        columns.forEach(
-                column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
-        html.close().close();
+        html.open("div", "class", "strip days").leaf("h2", "Results " + (first.equals(last) ? "of " + first : "from " + first + " to " + last));
+html.open("div", "class", "cells", "aria-hidden", "true");
+columns.forEach(column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
+html.close();
+Trend.METRICS.forEach(metric -> html.leaf("p", metric.word()));
+html.close();
         tracks.stream().limit(OPEN_ROWS_MAX).forEach(track -> row(html, track));
         if (tracks.size() > OPEN_ROWS_MAX) {
             List<TestTrack> more = tracks.subList(OPEN_ROWS_MAX, Math.min(ROWS_MAX, tracks.size()));
@@ -106,7 +104,12 @@ final class TestGrid {
 
     private void row(Html html, TestTrack track) {
         html.open("article", "class", "strip").open("div").leaf("h3", Shown.cut(track.test(), TEXT_CHARS));
-        html.leaf("p", track.tally(), "class", track.last().failed() ? "bad" : "q");
+        Map<Column, List<Session>> byColumn = cells(track, byDay);
+List<List<Session>> cells = columns.stream().map(column -> byColumn.getOrDefault(column, List.of())).toList();
+if (isFlaky(cells.stream().flatMap(List::stream).toList())) {
+html.leaf("span", "flaky", "class", "flaky", "title", "It fails in some runs and passes in others.");
+}
+html.leaf("span", track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "never failed", "class", track.last().failed() ? "bad" : "q");
         List<TestTrack.Problem> problems =
                 track.problems().limit(PROBLEMS_MAX + 1).toList();
         problems.stream()
@@ -118,17 +121,18 @@ final class TestGrid {
         if (problems.size() > PROBLEMS_MAX) {
             html.leaf("p", "test-history.jsonl has further symptoms.", "class", "q");
         }
-        html.close().open("div").open("div", "class", "cells");
-        Map<Column, List<Session>> byColumn = cells(track, byDay);
-        List<List<Session>> cells = columns.stream()
-                .map(column -> byColumn.getOrDefault(column, List.of()))
-                .toList();
+        html.close().open("div", "class", "cells");
         cells.forEach(sessions -> cell(html, sessions));
         html.close();
-        trend(html, "p99", cells);
-        trend(html, "recovery", cells);
-        html.close().close();
-    }
+        Trend.METRICS.forEach(metric -> Trend.draw(html, metric, cells));
+html.close();
+}
+
+/** One unbroken series of failures is a regression, even if it has been fixed. */
+private static boolean isFlaky(List<Session> sessions) {
+long series = IntStream.range(0, sessions.size()).filter(i -> sessions.get(i).failed() && (i == 0 || !sessions.get(i - 1).failed())).count();
+return series > 1 || sessions.stream().filter(Session::failed).flatMap(session -> session.results().stream()).anyMatch(TestResult::passed);
+}
 
     private void cell(Html html, List<Session> sessions) {
         if (sessions.isEmpty()) {
@@ -159,39 +163,5 @@ final class TestGrid {
                         () -> html.leaf("span", sign.glyph(), "class", classes, "title", title));
     }
 
-    /** Plots a duration below each cell, on a scale from 0. Missing values leave gaps, and an isolated value is a dot. */
-    private static void trend(Html html, String metric, List<List<Session>> cells) {
-        List<Optional<Double>> values = cells.stream()
-                .map(sessions -> sessions.stream()
-                        .flatMap(Session::examples)
-                        .flatMap(run -> Stream.ofNullable(run.metrics().get(metric + "Seconds")))
-                        .filter(seconds -> Double.isFinite(seconds) && seconds >= 0)
-                        .max(Double::compare))
-                .toList();
-        double most = values.stream().flatMap(Optional::stream).reduce(0.0, Math::max);
-        if (most == 0 || values.stream().filter(Optional::isPresent).count() < 2) {
-            return;
-        }
-        StringBuilder path = new StringBuilder();
-        for (int i = 0; i < values.size(); i++) {
-            Optional<Double> value = values.get(i);
-            if (value.isPresent()) {
-                String point =
-                        Figures.plain(i + 0.5) + " " + Figures.plain(HEIGHT - 1 - value.get() / most * (HEIGHT - 3));
-                path.append(i == 0 || values.get(i - 1).isEmpty() ? "M" + point + "h0" : "L" + point);
-            }
-        }
-        html.open("div", "class", "trend");
-        html.open(
-                "svg",
-                "viewBox",
-                "0 0 " + cells.size() + " " + HEIGHT,
-                "preserveAspectRatio",
-                "none",
-                "aria-hidden",
-                "true");
-        html.empty("path", "class", "p50", "d", path.toString()).close();
-        html.leaf("span", metric + " up to " + Figures.duration((long) (most * 1e9)), "class", "q")
-                .close();
-    }
+    
 }

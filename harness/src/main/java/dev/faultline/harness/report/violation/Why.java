@@ -165,10 +165,7 @@ public final class Why {
         return pictures.get(0).headline();
     }
 
-    /** The steps of the first picture. */
-    public List<Picture.Step> steps() {
-        return pictures.get(0).steps();
-    }
+    
 
     /** One for each picture, in their order. */
     public List<Marker> markers() {

@@ -23,15 +23,20 @@ public record ShrinkOrigin(String run, int faults, long operations) {
         return shrunk.path().resolve("shrunk-from.json");
     }
 
-    public static void write(RunFolder original, RunFolder shrunk) {
+    /** The size of a run that lies at this relative path. */
+public static ShrinkOrigin of(RunFolder original, String path) {
         int faults = Json.read(original.faults(), FaultsRecord.class).faults().size();
         long operations = Json.read(original.verdict(), VerdictRecord.class).operations().values().stream()
                 .mapToLong(VerdictRecord.Counts::total)
                 .sum();
+return new ShrinkOrigin(path, faults, operations);
+}
+
+public static void write(RunFolder original, RunFolder shrunk) {
         try {
             Path relative =
                     shrunk.path().toRealPath().relativize(original.path().toRealPath());
-            Json.write(file(shrunk), new ShrinkOrigin(relative.toString(), faults, operations));
+            Json.write(file(shrunk), of(original, relative.toString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,12 @@
 package dev.faultline.harness.report.index;
 
+import dev.faultline.harness.report.stored.RunData;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
+import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.RunMemory;
@@ -140,30 +145,34 @@ class IndexTest {
                 begun("2026-11-22T10.00.00", null).verdict(),
                 new VerdictRecord("invalid", "some are gone", List.of(), List.of(found), List.of(), Map.of(), 5));
         assertThat(cells("some are gone"))
-                .element(IndexRow.COLUMNS.indexOf("lost writes"))
+                .element(IndexRow.COLUMNS.indexOf("lost-writes"))
                 .isEqualTo("11");
     }
 
     @Test
-    void the_worst_recovery_and_all_lost_writes_are_told_and_a_dash_where_nobody_measured() throws Exception {
-        RunFolder measured = stored("2026-11-22T10.00.00", "valid", "two faults", null);
-        Files.writeString(measured.metrics(), """
-                {"okLatencyMillis": {}, "recovery": [
-                  {"recovery": {"nanos": 2500000000, "atLeast": 2500000000}, "loss": {"lost": 3, "of": 90, "exact": true}},
-                  {"recovery": {"nanos": 400000000, "atLeast": 400000000}, "loss": {"lost": 1, "of": 90, "exact": true}}]}""");
-        RunFolder unseen = stored("2026-11-22T11.00.00", "valid", "unseen", null);
-        Files.writeString(unseen.metrics(), """
-                {"okLatencyMillis": {}, "recovery": [
-                  {"recovery": {"nanos": null, "atLeast": 9000000000}, "loss": {"lost": 2, "of": 90, "exact": false}}]}""");
-        stored("2026-11-22T12.00.00", "valid", "without", null);
-        RunFolder partial = stored("2026-11-22T13.00.00", "valid", "partial", null);
-        Files.writeString(partial.metrics(), """
-                {"okLatencyMillis": {}, "recovery": [{"loss": {"lost": 0, "of": 90, "exact": true}}, {}]}""");
-        assertThat(cells("partial")).contains("partly measured");
-        assertThat(cells("two faults")).containsSubsequence("2.50 s", "4");
-        assertThat(cells("unseen")).containsSubsequence("over 9.00 s", "at least 2");
-        assertThat(cells("without")).containsSubsequence("1,234", "–", "–");
-    }
+    void a_row_has_the_metrics_of_its_report_and_dashes_where_nothing_was_measured() throws Exception {
+RunFolder folder = StoredRuns.invalid(results, "2026-11-22T10.00.00");
+RunData run = RunReader.read(folder);
+stored("2026-11-22T12.00.00", "valid", "without", null);
+List<String> metrics = KeyMetric.of(run.metrics(), run.faults(), run.verdict()).stream().map(metric -> metric.text().replace(KeyMetric.NOT_MEASURED, "–").replace('\u00a0', ' ')).toList();
+
+assertThat(metrics).anyMatch(text -> text.endsWith("ms"));
+assertThat(cells(run.verdict().sentence())).containsSequence(metrics);
+assertThat(cells("without")).containsSequence("1,234", "–", "–", "–", "–", "–");
+}
+
+@Test
+void a_hunt_stands_for_its_round_and_that_round_s_repetitions_but_not_for_a_named_test() throws Exception {
+stored("2026-11-22T10.00.00", "invalid", "the round", null);
+stored("2026-11-22T10.01.00", "invalid", "shrunk", null);
+Json.write(RunLabel.file(stored("2026-11-22T11.00.00", "invalid", "later", null)), new RunLabel("orders", null));
+Files.writeString(Files.createDirectories(results.resolve("hunts/2020-01-01T09.00.00")).resolve("hunt.json"), """
+        {"system": "etcd", "verdict": "invalid", "sentence": "round 1",
+         "rounds": [{"run": "/elsewhere/etcd-register/2026-11-22T10.00.00"}]}""");
+
+assertThat(text()).contains("Unexpected verdicts: 2", "2 runs: 2 invalid; and 2 runs within hunts");
+assertThat(cells("shrunk")).contains("shrunkpart of a hunt");
+}
 
     private List<String> cells(String sentence) throws Exception {
         Element row = ParsedPage.of(page()).elements("tr").stream()
@@ -223,8 +232,8 @@ class IndexTest {
                 (long) i,
                 Map.of("partition", 3, "kill", 2, "slow", 1),
                 0,
-                new IndexedRun.Measured(5657L, 1_460_000_000L, true, 0L, true, 61_000_000_000L),
-                "report.html#why");
+                new IndexedRun.Measured(5657L, List.of(), 61_000_000_000L),
+                "report.html#why", Set.of(), null);
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.faultline.hunt.internal;
 
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.report.Command;
@@ -35,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param folder the hunt's directory
  */
 public record HuntPage(Path folder) {
-    private static final String WRAPS = "overflow-wrap:anywhere";
+    
     private static final String UNFINISHED = "unfinished";
-    private static final int HEADLINE_CHARS = 160;
+    
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH.mm.ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -74,7 +78,7 @@ public record HuntPage(Path folder) {
     /** Writes the state of a hunt that goes on, and a file by which the index knows that. */
     public void writeUnfinished(HuntRecord hunt) {
         TextFiles.write(folder.resolve(UNFINISHED), "");
-        replace(hunt.unfinished(), null);
+        replace(hunt.unfinished(), null, false);
     }
 
     /**
@@ -83,7 +87,7 @@ public record HuntPage(Path folder) {
      * @param stall the shrunk run of the round that made the hunt UNKNOWN, if there is one
      */
     public void write(HuntRecord hunt, @Nullable Shrunk stall) {
-        replace(hunt, stall);
+        replace(hunt, stall, true);
         try {
             Files.deleteIfExists(folder.resolve(UNFINISHED));
         } catch (IOException e) {
@@ -91,38 +95,29 @@ public record HuntPage(Path folder) {
         }
     }
 
-    private void replace(HuntRecord hunt, @Nullable Shrunk stall) {
+    private void replace(HuntRecord hunt, @Nullable Shrunk stall, boolean finished) {
         Json.write(folder.resolve("hunt.json"), hunt);
         String text = PlainPage.draw(
                 "Hunt: " + hunt.system(),
                 hunt.verdict(),
                 "Faultline " + Version.number(),
-                html -> draw(html, hunt, stall));
+                html -> draw(html, hunt, stall, finished));
         TextFiles.write(page(), text);
     }
 
-    private void draw(Html html, HuntRecord hunt, @Nullable Shrunk stall) {
-        boolean isLong = hunt.sentence().length() > HEADLINE_CHARS;
-        String headline = isLong
-                ? hunt.sentence().substring(0, HEADLINE_CHARS).replaceFirst("\\s+\\S*$", "") + " …"
-                : hunt.sentence();
-        PlainPage.sign(html.open("p", "class", "totals", "style", WRAPS), hunt.verdict())
-                .text(" " + headline)
-                .close();
-        if (isLong) {
-            html.open("details")
-                    .leaf("summary", "The whole reason")
-                    .leaf("p", hunt.sentence(), "style", WRAPS)
-                    .close();
-        }
-        html.leaf("p", HuntText.time(hunt) + ".", "class", "q");
-        command(html, hunt.command());
-        hunt.findings().forEach(finding -> finding(html, finding, hunt));
-        shrunk(html, stall);
+    private void draw(Html html, HuntRecord hunt, @Nullable Shrunk stall, boolean finished) {
+String found = Figures.count(hunt.findings().size(), "finding", "findings");
+PlainPage.sign(html.open("p", "class", "totals headline"), hunt.verdict()).text(" " + (finished && !hunt.findings().isEmpty() ? found : hunt.sentence())).close();
+html.open("p", "class", "q").text(HuntText.time(hunt) + " · seed " + hunt.seed() + " · ");
+PlainPage.link(html, "All runs", "../../index.html").close();
+hunt.findings().forEach(finding -> finding(html, finding, hunt, finished));
+shrunk(html, stall);
+command(section(html, "Repeat the hunt"), hunt.command());
+html.close();
         paragraphs(html, "Known symptoms", HuntText.known(hunt));
         paragraphs(html, "Failed starts", HuntText.remarks(hunt));
         covered(html, hunt);
-        section(html, "Not covered").open("ul", "class", "q", "style", "list-style:disc;padding-left:18px");
+        section(html, "Not covered").open("ul", "class", "q");
         hunt.notCovered().forEach(line -> html.leaf("li", line));
         html.close().close();
         time(html, hunt);
@@ -135,7 +130,7 @@ public record HuntPage(Path folder) {
     private static void paragraphs(Html html, String heading, List<String> lines) {
         if (!lines.isEmpty()) {
             section(html, heading);
-            lines.forEach(line -> html.leaf("p", line, "style", WRAPS));
+            lines.forEach(line -> html.leaf("p", line));
             html.close();
         }
     }
@@ -206,30 +201,35 @@ public record HuntPage(Path folder) {
         html.close().close().close();
     }
 
-    private void finding(Html html, Finding finding, HuntRecord hunt) {
-        section(html, "Violation").leaf("p", HuntText.symptoms(finding, hunt), "style", WRAPS);
-        if (hunt.findings().size() > 1) {
-            html.leaf("p", HuntText.reason(finding.round()), "class", "q", "style", WRAPS);
-        }
-        link(
-                        html.open("p"),
-                        "Report of round " + finding.round().number(),
-                        finding.round().run())
-                .text(": " + String.join("; ", HuntText.notes(finding)) + ".")
-                .close();
-        command(html, finding.round().command());
-        shrunk(html.close(), finding.shrunk());
-    }
+    /** @param drawn whether to draw its picture, which takes too long to do after every round */
+private void finding(Html html, Finding finding, HuntRecord hunt, boolean drawn) {
+RoundResult round = finding.round();
+Optional<Why> why = Optional.ofNullable(finding.shrunk() == null ? round.run() : finding.shrunk().run()).filter(run -> drawn)
+.map(run -> Why.of(RunReader.read(new RunFolder(Path.of(run))))).filter(pictures -> !pictures.isEmpty());
+html.open("section", "class", "card finding").leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
+html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
+link(html, "Report of round " + round.number(), round.run()).text(": " + String.join("; ", HuntText.notes(finding)) + ".").close();
+why.ifPresent(pictures -> pictures.draw(html));
+shrunk(html, finding.shrunk());
+if (finding.shrunk() == null) { command(html, round.command()); }
+html.close();
+}
 
-    private void shrunk(Html html, @Nullable Shrunk shrunk) {
-        if (shrunk != null) {
-            link(section(html, "Shrunk run").open("p"), "Report", shrunk.run()).close();
-            command(html, shrunk.command());
-            html.close();
-        }
-    }
+private void shrunk(Html html, @Nullable Shrunk shrunk) {
+if (shrunk == null) { return; }
+link(html.open("p", "class", "strong"), "Shrunk run", shrunk.run());
+RunFolder run = new RunFolder(Path.of(shrunk.run()));
+if (Files.exists(ShrinkOrigin.file(run))) {
+html.text(": " + size(ShrinkOrigin.of(run, "")) + ", down from " + size(Json.read(ShrinkOrigin.file(run), ShrinkOrigin.class)));
+}
+command(html.close(), shrunk.command());
+}
 
-    private static void covered(Html html, HuntRecord hunt) {
+private static String size(ShrinkOrigin run) {
+return Figures.count(run.faults(), "fault", "faults") + " and " + Figures.count(run.operations(), "operation", "operations");
+}
+
+private static void covered(Html html, HuntRecord hunt) {
         PlainPage.table(section(html, "Covered"), true, "tested", "#rounds", "#conclusive", "#ok");
         tallies(html, "workload", hunt.workloads());
         tallies(html, "style", hunt.styles());
@@ -258,7 +258,7 @@ public record HuntPage(Path folder) {
         html.leaf("b", round.number() + " " + round.workload()).leaf("small", round.style());
         PlainPage.sign(html, round.crashed() ? VerdictKind.UNKNOWN.word() : round.verdict())
                 .close();
-        link(html.open("td", "class", "rs", "data-l", "result", "style", WRAPS), HuntText.reason(round), round.run())
+        link(html.open("td", "class", "rs", "data-l", "result"), HuntText.reason(round), round.run())
                 .leaf("small", HuntText.settings(round))
                 .leaf("small", round.command())
                 .close();
@@ -287,7 +287,7 @@ public record HuntPage(Path folder) {
     }
 
     private static void command(Html html, String command) {
-        Command.show(html.open("p", "class", "next q"), command);
+        Command.show(html.open("p", "class", "next"), command);
         html.close();
     }
 }

@@ -29,7 +29,7 @@ public record KeyMetric(Figure figure, State state, double value, String text, S
     public static final List<Figure> FEATURED =
             List.of(Figure.AVAILABILITY, Figure.OUTAGE, Figure.RTO, Figure.LOST_WRITES, Figure.P99);
 
-    private static final String NOT_MEASURED = "not measured";
+    public static final String NOT_MEASURED = "not measured";
 
     /** How much is known about a value. */
     public enum State {
