@@ -84,8 +84,7 @@ class ContainerLogsIT {
         assertThat(section(run, "why"))
                 .contains(
                         "could not store order 1150",
-                        "<code>" + lost.sent().id() + "</code>",
-                        "<code>" + lost.sent().traceparent() + "</code>");
+                        "{id} " + lost.sent().id(), "traceparent " + lost.sent().traceparent());
     }
 
     @Test

@@ -6,7 +6,7 @@ import {BADGE, badge, box, groupOf, label, stroke, textWidth, within} from './sh
 /** @typedef {import('./shapes.js').Mark} Mark */
 /** @typedef {import('./axis.js').Axis} Axis */
 /** @typedef {import('./rows.js').Row} Row */
-/** @typedef {{label: string, from: number, to: number, targets: string[], effect: string, cutOff: string[]}} Fault */
+/** @typedef {{label: string, from: number, to: number, effectFrom: number, effectTo: number, targets: string[], effect: string, cutOff: string[]}} Fault */
 
 const LABELLED_FAULTS_MAX = 4;
 
@@ -43,7 +43,8 @@ export const drawFault = (parent, fault, rows, axis, top, bottom) => {
   if (from > axis.left) stroke(parent, 'fault-edge', `M${from} ${top}V${bottom}`);
   rows.slice(0, -1).forEach((row, i) => {
     if (fault.cutOff.includes(row.name) !== fault.cutOff.includes(rows[i + 1].name)) {
-      stroke(parent, 'fault-edge', `M${from} ${row.base + 12}` + 'l4 -4l4 4'.repeat((to - from) / 8));
+      const [start, end] = [axis.x(fault.effectFrom), axis.x(fault.effectTo)];
+      stroke(parent, 'fault-edge', `M${start} ${row.base + 14}` + 'l4 -4l4 4'.repeat(Math.max(0, end - start) / 8));
     }
   });
 };
@@ -59,10 +60,12 @@ export const drawRow = (parent, row, faults, axis) => {
   };
   label(parent, 'bold large', 0, row.base + 2, row.name, axis.left - 8);
   stroke(parent, 'hairline', `M${axis.left} ${row.base}H${axis.right}`);
-  for (const role of row.roles) {
+  for (const [i, role] of row.roles.entries()) {
     if (role.kind === 'leader') {
-      period('maybe-leads', '', role.earliest, role.from, 'leads by the next poll');
-      period('leads', 'bold inverse', role.from, role.to, role.text);
+      const lastSeen = Math.max(role.from, row.roles[i + 1]?.earliest ?? role.to);
+      period('maybe-leads', '', role.earliest, role.from, 'may lead (between polls)');
+      period('leads', 'bold inverse', role.from, lastSeen, role.text);
+      period('maybe-leads', '', lastSeen, role.to, 'may lead (between polls)');
     } else if (role.kind === 'down') {
       period('stopped', '', role.from, role.to, role.text);
     } else {
@@ -70,7 +73,7 @@ export const drawRow = (parent, row, faults, axis) => {
     }
   }
   for (const fault of faults) {
-    if (fault.targets.includes(row.name)) period('target', 'bold sand', fault.from, fault.to, fault.effect);
+    if (fault.targets.includes(row.name)) period('target', 'bold sand', fault.effectFrom, fault.effectTo, fault.effect);
   }
   for (const mark of row.marks) {
     if (mark.look === 'HELD') period('leads', 'bold inverse', mark.from, mark.to, mark.text);

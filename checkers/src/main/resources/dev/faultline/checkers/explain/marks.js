@@ -66,13 +66,12 @@ const drawGap = (parent, gap, axis, y) => {
  * @type {(parent: Element, mark: Mark, rows: Row[], axis: Axis, width: number) => void}
  */
 export const drawFrame = (parent, mark, rows, axis, width) => {
-  const inside = rows.filter(row => row.marks.some(isAffected));
-  const lifts = [...inside[0].lifts].filter(([one]) => POINT_LOOKS.includes(one.look)).map(([, lift]) => lift);
-  const top = inside[0].floor - Math.max(...lifts) - 40;
+  const heights = rows.flatMap(row => [...row.lifts].filter(([one]) => isAffected(one)).map(([, lift]) => row.floor - lift));
+  const top = Math.min(...heights) - 40;
   const [group, from, to] = [groupOf(parent, mark), axis.x(mark.from) - 9, axis.x(mark.to) + 9];
   const fits = to - from > captionWidth(mark) + 14;
   const edge = fits ? top : top + 27;
-  box(group, 'frame', from, edge, to - from, inside[inside.length - 1].floor + 3 - edge, 7);
+  box(group, 'frame', from, edge, to - from, Math.max(...heights) + 1 - edge, 7);
   caption(group, mark, within(fits ? from + 7 : from, 0, axis.right - captionWidth(mark)), top + 14, width);
 };
 

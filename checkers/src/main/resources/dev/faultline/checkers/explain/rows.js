@@ -59,7 +59,9 @@ const stack = (marks, axis, framed) => {
     members.forEach((mark, i) => lifts.set(mark, height + levels[i] * size));
     height += (Math.max(-1, ...levels) + 1) * size;
   };
-  tier(POINT_LOOKS, 9, 3, mark => [axis.x(mark.look === 'TWICE' ? mark.from : mark.to) - 4, axis.x(mark.to) + 4]);
+  for (const looks of [['DOT', 'HOLLOW'], ['CROSS', 'TWICE']]) {
+    tier(looks, 9, 3, mark => [axis.x(mark.look === 'TWICE' ? mark.from : mark.to) - 4, axis.x(mark.to) + 4]);
+  }
   tier(['CONTEXT'], 7, 4, mark => [axis.x(mark.from), axis.x(mark.to) + 3]);
   if (framed) height += 34;
   tier([...BAR_LOOKS, 'PIN', 'ALARM'], BAR_HEIGHT + 3, Infinity, mark => {

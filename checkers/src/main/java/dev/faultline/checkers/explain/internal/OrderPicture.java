@@ -108,7 +108,7 @@ public final class OrderPicture {
         long since = newer.from();
         if (!writers.isEmpty()) {
             PictureOperation writer = writers.get(writers.size() - 1);
-            lanes.step(capital(writer.text()) + " succeeded", scene.origin(writer), writer.bar(false));
+            lanes.step("A write of " + value + " succeeded", scene.origin(writer), writer.bar(false));
             since = writer.from();
         }
         String next = PictureText.cut(String.valueOf(valueAfter(newer)), 40);
@@ -116,7 +116,7 @@ public final class OrderPicture {
         lanes.step(
                 isRead(newer)
                         ? "A read returned the newer value " + next
-                        : capital(newer.text()) + " replaced " + value,
+                        : "A write of " + next + " replaced " + value,
                 scene.origin(newer),
                 newer.bar(false));
         lanes.step(

@@ -45,7 +45,7 @@ public final class PictureText {
     }
 
     /** Such as {@code n1, n2 and n3}. */
-    static String list(List<String> names) {
+    public static String list(List<String> names) {
         int listed = names.size() > 4 ? 3 : names.size() - 1;
         return listed <= 0
                 ? String.join("", names)

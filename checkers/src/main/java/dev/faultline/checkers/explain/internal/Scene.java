@@ -31,7 +31,9 @@ public record Scene(List<PictureOperation> operations, List<Node> nodes, List<Fa
      * A fault from its injection to its heal.
      *
      * @param action what it did, in a sentence without a full stop
-     * @param effect a word for the state of its targets
+     * @param effectFrom by when it had taken effect
+ * @param effectTo when its heal began
+ * @param effect a word for the state of its targets
      * @param cutOff the minority of a proved partition into two sides; otherwise empty
      */
     public record Fault(
@@ -39,8 +41,7 @@ public record Scene(List<PictureOperation> operations, List<Node> nodes, List<Fa
             String action,
             boolean proved,
             long from,
-            long to,
-            List<String> targets,
+            long to, long effectFrom, long effectTo, List<String> targets,
             String effect,
             List<String> cutOff) {}
 

@@ -136,7 +136,7 @@ final class WritesPicture {
 
     private void group(String title, String remark, String label) {
         int others = writes.size() - burst.size();
-        String detail = capital(scene.period(first, last)) + (burst.size() == 1 ? ": " : ", starting with ")
+        String detail = (burst.size() == 1 ? "It ended " : "They ended ") + scene.period(first, last) + (burst.size() == 1 ? ": " : ", starting with ")
                 + burst.get(0).text() + "." + remark
                 + (others == 0 ? "" : " The same happened to " + count(others) + " more at other times.");
         lanes.step(title, detail, new Mark(Look.GROUP, "", first, last, label));
@@ -201,7 +201,7 @@ final class WritesPicture {
             boolean during = writes.get(writes.size() - 1).to() > fault.from();
             return Optional.of(accepted + " just before " + (during ? "or during " : "") + fault.label());
         }
-        boolean isolated = writes.stream().allMatch(op -> fault.cutOff().contains(op.node()));
+        boolean isolated = writes.stream().allMatch(op -> fault.cutOff().contains(op.node()) && op.to() >= fault.effectFrom() && op.from() <= fault.effectTo());
         return Optional.of(accepted + (isolated ? " while cut off by a partition" : " during " + fault.label()));
     }
 

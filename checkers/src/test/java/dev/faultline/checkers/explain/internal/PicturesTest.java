@@ -40,7 +40,7 @@ class PicturesTest {
     }
 
     private void partition(long from, long to, boolean proved) {
-        faults.add(new Scene.Fault("F1", "F1 cut n1 off", proved, from * MS, to * MS, List.of(), "", List.of("n1")));
+        faults.add(new Scene.Fault("F1", "F1 cut n1 off", proved, from * MS, to * MS, from * MS, to * MS, List.of(), "", List.of("n1")));
     }
 
     private Scene scene() {

@@ -83,7 +83,7 @@ final class CheckPicture {
         return lines.subList(first, Math.min(lines.size(), first + OUTPUTS_MAX));
     }
 
-    static boolean isFalse(CheckRecord result) {
+    private static boolean isFalse(CheckRecord result) {
         return result.outcome() == Outcome.FALSE || result.outcome() == Outcome.FAILED;
     }
 

@@ -30,11 +30,7 @@ record FindingPicture(RunData run, Scene scene) {
         Optional<Scene.Fault> fault = scene.faults().stream()
                 .filter(one -> one.targets().contains(node))
                 .reduce((earlier, later) -> later);
-        long since = run.faults().faults().stream()
-                .filter(one -> one.targets().contains(failure.node()))
-                .mapToLong(one -> Objects.requireNonNullElse(one.healStart(), one.injectStart()))
-                .max()
-                .orElse(0);
+        long since = fault.map(Scene.Fault::effectTo).orElse(0L);
         LaneBuilder lanes = new LaneBuilder(scene);
         lanes.step(
                 node + " did not start again",

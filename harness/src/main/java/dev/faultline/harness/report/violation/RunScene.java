@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.violation;
 
+import dev.faultline.checkers.explain.internal.PictureText;
 import dev.faultline.checkers.explain.internal.PictureOperation;
 import dev.faultline.checkers.explain.internal.Scene;
 import dev.faultline.checkers.history.Operation;
@@ -80,14 +81,14 @@ final class RunScene {
         List<String> cutOff = proved ? cutOff(fault) : List.of();
         List<String> hit = cutOff.isEmpty() ? fault.targets() : cutOff;
         String whom =
-                (hit.size() == 1 && fault.leaders().equals(hit) ? "the leader " : "") + String.join(", ", names(hit));
+                (hit.size() == 1 && fault.leaders().equals(hit) ? "the leader " : "") + PictureText.list(names(hit));
         String effect = Map.of("kill", "killed", "pause", "paused").getOrDefault(fault.kind(), fault.kind());
         String action = !cutOff.isEmpty()
-                ? " cut " + whom + " off from " + String.join(", ", names(fault.majority()))
+                ? " cut " + whom + " off from " + PictureText.list(names(fault.majority()))
                 : effect.equals(fault.kind()) || hit.isEmpty() ? ": " + summary : " " + effect + " " + whom;
         long to = Math.max(fault.began(), Objects.requireNonNullElse(fault.healEnd(), end));
         List<String> targets = proved && fault.links().isEmpty() ? names(fault.targets()) : List.of();
-        return new Scene.Fault(label, fault.name() + action, proved, fault.began(), to, targets, effect, names(cutOff));
+        return new Scene.Fault(label, fault.name() + action, proved, fault.injectStart(), to, fault.began(), Objects.requireNonNullElse(fault.healStart(), to), targets, effect, names(cutOff));
     }
 
     /** The minority of a partition that blocks all its links to the majority, in both directions. */
