@@ -52,11 +52,14 @@ class StoredByReleaseTest {
             if (run.path().getParent().endsWith("containers-set")) {
                 // The system of ChaosContainers exists only in its test, so no release can analyze the run.
                 assertThat(Terminal.run("report", run.path().toString()).code()).isZero();
-                assertThat(run.report()).content().contains("VALID").doesNotContain("could not be read", "could not be drawn");
-String reason = Json.read(run.verdict(), VerdictRecord.class).sentence();
-if (reason.contains("acknowledged elements were lost") || reason.startsWith("not serializable")) {
-assertThat(run.report()).content().containsAnyOf("\"look\":\"CROSS\"", "\"cards\":");
-}
+                assertThat(run.report())
+                        .content()
+                        .contains("VALID")
+                        .doesNotContain("could not be read", "could not be drawn");
+                String reason = Json.read(run.verdict(), VerdictRecord.class).sentence();
+                if (reason.contains("acknowledged elements were lost") || reason.startsWith("not serializable")) {
+                    assertThat(run.report()).content().containsAnyOf("\"look\":\"CROSS\"", "\"cards\":");
+                }
                 continue;
             }
             VerdictRecord then = Json.read(run.verdict(), VerdictRecord.class);

@@ -84,7 +84,8 @@ class ContainerLogsIT {
         assertThat(section(run, "why"))
                 .contains(
                         "could not store order 1150",
-                        "{id} " + lost.sent().id(), "traceparent " + lost.sent().traceparent());
+                        "{id} " + lost.sent().id(),
+                        "traceparent " + lost.sent().traceparent());
     }
 
     @Test

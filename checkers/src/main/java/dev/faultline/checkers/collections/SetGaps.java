@@ -155,7 +155,11 @@ final class SetGaps {
         data.put("missing", missing);
         String before = worse.summary();
         List<Evidence> evidence = new ArrayList<>(Evidence.Lost.of(worse.acknowledged(), worse.lost(), finals));
-        evidence.add(divergence(gaps.get(0).first()));
+        // A reader that returned the element in another final read was only late.
+        gaps.stream()
+                .filter(gap -> !gap.absent.isEmpty())
+                .limit(1)
+                .forEach(gap -> evidence.add(divergence(gap.first())));
         return new DescribedWitness(
                 (before.isEmpty() ? "" : before + "; ") + summary(),
                 story,

@@ -29,7 +29,17 @@ public final class ExplanationPage {
     public static String html(Explanation explanation, List<FaultBand> faults) {
         LinearizabilityWitness witness = explanation.witness();
         List<Scene.Fault> bands = faults.stream()
-                .map(band -> new Scene.Fault(band.label(), "", false, band.from(), band.to(), band.from(), band.to(), List.of(), "", List.of()))
+                .map(band -> new Scene.Fault(
+                        band.label(),
+                        "",
+                        false,
+                        band.from(),
+                        band.to(),
+                        band.from(),
+                        band.to(),
+                        List.of(),
+                        "",
+                        List.of()))
                 .toList();
         Map<Integer, Operation> byRank = new TreeMap<>();
         Stream.of(witness.prefix(), witness.core(), List.of(witness.misfit()))

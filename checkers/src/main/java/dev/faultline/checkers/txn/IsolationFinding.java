@@ -84,7 +84,7 @@ final class IsolationFinding {
             anomalies.sort(Comparator.comparingInt(Anomaly::size));
             Optional<Isolation> kept = byReads ? Optional.empty() : levels.kept(level, seen);
             Anomaly shown = lost == null ? anomalies.get(0) : lost;
-            verdict = Verdict.invalid(new IsolationWitness(level, headline, shown, counts, kept));
+            verdict = Verdict.invalid(IsolationWitness.of(level, headline, shown, anomalies, counts, kept));
             boolean dirty = seen.stream().anyMatch(Isolation.READ_COMMITTED::forbids);
             result = IsolationResult.of(
                     byReads && dirty ? level : levels.weakest(level, seen),

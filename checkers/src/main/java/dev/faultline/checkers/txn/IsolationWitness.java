@@ -13,50 +13,49 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A counterexample to an isolation level. It explains one anomaly, usually the smallest, and counts the others. */
-final class IsolationWitness implements Witness, Evidence.Source, TellsOrder {
+/**
+ * A counterexample to an isolation level. It explains one anomaly, usually the smallest, and counts the others.
+ *
+ * @param headline text that precedes the anomaly in the summary; may be empty
+ * @param counts the number of cases of each anomaly, sorted by name
+ * @param examples one case of each of the first anomalies by its name, beginning with the one to explain
+ * @param kept the strongest level that the history still satisfies, if known
+ */
+record IsolationWitness(
+        String level,
+        String meaning,
+        String headline,
+        Map<String, Integer> counts,
+        String name,
+        Counterexample told,
+        Map<String, Counterexample> examples,
+        Optional<Isolation> kept)
+        implements Witness, TellsOrder, Evidence.Source {
     private static final int CITED_MAX = 20;
+    private static final int EXAMPLES_MAX = 4;
 
-    private final String level;
-    private final String meaning;
-    private final String headline;
-    private final Map<String, Integer> counts;
-    private final String name;
-    private final Counterexample told;
-    private final Optional<Isolation> kept;
-
-    /**
-     * Creates the witness.
-     *
-     * @param headline text that precedes the anomaly in the summary; may be empty
-     * @param counts the number of cases of each anomaly
-     * @param kept the strongest level that the history still satisfies, if known
-     */
-    IsolationWitness(
-            Isolation level, String headline, Anomaly shown, Map<String, Integer> counts, Optional<Isolation> kept) {
-        this(level.word(), level.meaning(), headline, shown, counts, kept);
-    }
-
-    private IsolationWitness(
-            String level,
-            String meaning,
+    static IsolationWitness of(
+            Isolation level,
             String headline,
             Anomaly shown,
+            List<Anomaly> all,
             Map<String, Integer> counts,
             Optional<Isolation> kept) {
-        this.level = level;
-        this.meaning = meaning;
-        this.headline = headline;
-        this.counts = new TreeMap<>(counts);
-        this.name = shown.name();
-        this.told = shown.counterexample().get();
-        this.kept = kept;
+        Counterexample told = shown.counterexample().get();
+        Map<String, Counterexample> examples = new LinkedHashMap<>(Map.of(shown.name(), told));
+        for (Anomaly other : all) {
+            if (examples.size() < EXAMPLES_MAX && !told.edges().isEmpty()) {
+                examples.computeIfAbsent(
+                        other.name(), any -> other.counterexample().get());
+            }
+        }
+        return new IsolationWitness(
+                level.word(), level.meaning(), headline, new TreeMap<>(counts), shown.name(), told, examples, kept);
     }
 
     /** Returns a copy with another name for the violated level. */
     IsolationWitness named(String other) {
-        Anomaly shown = new Anomaly(name, told.operations().size(), () -> told);
-        return new IsolationWitness(other, meaning, headline, shown, counts, kept);
+        return new IsolationWitness(other, meaning, headline, counts, name, told, examples, kept);
     }
 
     private static String meant(String promise, String meaning) {
@@ -113,12 +112,16 @@ final class IsolationWitness implements Witness, Evidence.Source, TellsOrder {
 
     @Override
     public List<Evidence> evidence() {
-        if (told.edges().isEmpty()) {
-            return List.of();
-        }
-        String common = told.shape().name().isEmpty() ? name : told.shape().name();
-        return List.of(
-                new Evidence.Cycle(common, told.shape().sentence(), level, meaning, told.length(), told.edges()));
+        List<Evidence> cycles = new ArrayList<>();
+        examples.forEach((anomaly, one) -> {
+            String common = one.shape().name().isEmpty() ? anomaly : one.shape().name();
+            if (!one.edges().isEmpty()) {
+                String summary = (cycles.isEmpty() && !headline.isEmpty() ? headline + "; " : "")
+                        + one.shape().sentence();
+                cycles.add(new Evidence.Cycle(common, summary, level, meaning, one.length(), one.edges()));
+            }
+        });
+        return cycles;
     }
 
     @Override

@@ -110,7 +110,7 @@ const drawTimes = (svg, {cards, timed}, steps, places, top) => {
 export const drawCycle = (svg, cycle, steps, width, height) => {
   const {cards, omitted} = cycle;
   const last = cards.length - 1;
-  const places = placeCards(cards.length, width, cards.length > 3 ? 2 : within((height - 280) / 2, 2, 40));
+  const places = placeCards(cards.length, width, cards.length > 3 ? 2 : within((height - 280) / 2, 2, 30));
   cards.forEach((card, i) => {
     const incoming = i === 0 && omitted ? null : cards[i === 0 ? last : i - 1].edge;
     drawCard(groupOf(svg, steps[i]), card, incoming, steps[i], places[i]);

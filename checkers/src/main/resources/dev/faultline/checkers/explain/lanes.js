@@ -49,7 +49,7 @@ export const drawLanes = (svg, lanes, range, steps, width, height) => {
   const tallyWidth = tally && width > 560 ? TALLY_WIDTH : 0;
   const panel = results.length ? within(Math.max(...results.map(captionWidth)) + 16, 110, width * 0.45) : tallyWidth;
   const left = Math.min(width / 4, Math.max(20, ...lanes.rows.map(row => textWidth(row.name, 'bold large'))) + 14);
-  const right = width - 1 - (panel ? panel + PANEL_GAP : 0);
+  const right = width - 1 - (panel ? panel + PANEL_GAP : 4);
   const axis = lanes.toScale ? linearAxis(range.from, range.to, left, right) : orderedAxis(eventsOf(marks, range.to), left, right);
 
   const [back, front] = [shape(svg, 'g', {}), shape(svg, 'g', {})];

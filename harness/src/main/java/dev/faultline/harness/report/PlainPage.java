@@ -1,7 +1,7 @@
 package dev.faultline.harness.report;
 
-import dev.faultline.checkers.explain.internal.PictureHtml;
 import dev.faultline.checkers.explain.internal.PictureAssets;
+import dev.faultline.checkers.explain.internal.PictureHtml;
 import dev.faultline.harness.report.parts.PageHead;
 import dev.faultline.harness.report.parts.VerdictSign;
 import java.util.function.Consumer;
@@ -37,13 +37,20 @@ public final class PlainPage {
     public static String draw(String title, String verdict, String footer, Consumer<Html> main) {
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
         Html content = new Html();
-main.accept(content);
-String script = content.toString().contains(PictureHtml.START) ? PictureAssets.script() : "";
-String styles = PictureAssets.theme() + PageHead.resource("index.css") + PictureAssets.style();
-PageHead.draw(html, title, PageHead.icon(VerdictSign.of(verdict)), script, styles);
-html.open("body").open("main").leaf("h1", title).add(content).leaf("footer", footer).close();
-if (!script.isEmpty()) { html.open("script").verbatim(script).close(); }
-return html.close().close().toString();
+        main.accept(content);
+        String script = content.toString().contains(PictureHtml.START) ? PictureAssets.script() : "";
+        String styles = PictureAssets.theme() + PageHead.resource("index.css") + PictureAssets.style();
+        PageHead.draw(html, title, PageHead.icon(VerdictSign.of(verdict)), script, styles);
+        html.open("body")
+                .open("main")
+                .leaf("h1", title)
+                .add(content)
+                .leaf("footer", footer)
+                .close();
+        if (!script.isEmpty()) {
+            html.open("script").verbatim(script).close();
+        }
+        return html.close().close().toString();
     }
 
     /** Glyph and word of a verdict, in its colour. */

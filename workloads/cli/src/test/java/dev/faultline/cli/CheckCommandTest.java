@@ -286,7 +286,8 @@ class CheckCommandTest {
         Terminal.run("check", file("lost.edn", lost), "--model", "set-full", "--explain", pages.toString());
         assertThat(pages.resolve("lost.html"))
                 .content()
-                .contains("INVALID", "element 7 was lost", "\"look\":\"CROSS\"").doesNotContain(" src=", "href=");
+                .contains("INVALID", "element 7 was lost", "\"look\":\"CROSS\"")
+                .doesNotContain(" src=", "href=");
         assertThat(pages.resolve("lost.json")).exists();
     }
 

@@ -59,7 +59,8 @@ public final class CitedPicture {
     public static Fold list(Scene scene, List<Citation> cited, Map<Long, String> details) {
         List<Citation> all = merged(cited);
         return new Fold(
-                "Counterexample: the operations involved" + (all.size() > LISTED_MAX ? " (the first " + LISTED_MAX + ")" : ""),
+                "Counterexample: the operations involved"
+                        + (all.size() > LISTED_MAX ? " (the first " + LISTED_MAX + ")" : ""),
                 all.stream()
                         .limit(LISTED_MAX)
                         .map(one -> scene.line(

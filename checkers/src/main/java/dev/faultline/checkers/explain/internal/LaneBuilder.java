@@ -60,7 +60,8 @@ public final class LaneBuilder {
     /** Inserts a step among the others by its time, and after those that may have ended before it happened. */
     private void insert(String title, String detail, Mark mark, long happenedBy) {
         int place = (int) steps.stream()
-                .takeWhile(step -> step.mark().from() < mark.from() || step.mark().to() < happenedBy)
+                .takeWhile(
+                        step -> step.mark().from() < mark.from() || step.mark().to() < happenedBy)
                 .count();
         steps.add(place, new Step(title, detail, mark));
     }
@@ -70,7 +71,11 @@ public final class LaneBuilder {
         List<Scene.Fault> proved = faults.stream().filter(Scene.Fault::proved).toList();
         for (Scene.Fault fault : proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
             String detail = PictureText.capital(scene.period(fault.from(), fault.to())) + ". Its effect was proved.";
-            insert(fault.action(), detail, new Mark(Look.FAULT, "", fault.from(), fault.to(), fault.label()), fault.effectFrom());
+            insert(
+                    fault.action(),
+                    detail,
+                    new Mark(Look.FAULT, "", fault.from(), fault.to(), fault.label()),
+                    fault.effectFrom());
         }
     }
 
@@ -91,7 +96,8 @@ public final class LaneBuilder {
         insert(
                 node + " became the " + role.text(),
                 when,
-                new Mark(Look.PIN, node, role.from(), role.from(), node + " takes over"), role.from());
+                new Mark(Look.PIN, node, role.from(), role.from(), node + " takes over"),
+                role.from());
     }
 
     public List<Step> steps() {

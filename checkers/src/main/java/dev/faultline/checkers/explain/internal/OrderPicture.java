@@ -45,9 +45,8 @@ public final class OrderPicture {
         subject = key == null ? "" : " for key " + PictureText.cut(key, 40);
         String result = this.misfit.value().get();
         value = PictureText.cut(result, 40);
-        earlier = scene.operations().stream()
-                .filter(op -> op.id() != misfit && op.id() < this.misfit.completion() && op.outcome() != Outcome.FAIL)
-                .toList();
+        earlier = scene.select(
+                op -> op.id() != misfit && op.id() < this.misfit.completion() && op.outcome() != Outcome.FAIL);
         readsRegister = isRead(this.misfit) && earlier.stream().allMatch(op -> valueAfter(op) != null);
         writers = earlier.stream()
                 .filter(op -> !isRead(op) && result.equals(valueAfter(op)))
@@ -76,9 +75,7 @@ public final class OrderPicture {
         Picture.View steps = lanes.inOrder(caption + subject + " that no order explains");
 
         long margin = (misfit.to() - began) / 8 + 1;
-        List<PictureOperation> around = scene.operations().stream()
-                .filter(op -> op.to() >= began - margin && op.from() <= misfit.to())
-                .toList();
+        List<PictureOperation> around = scene.select(op -> op.to() >= began - margin && op.from() <= misfit.to());
         List<PictureOperation> drawn = around.subList(Math.max(0, around.size() - CONTEXT_MAX), around.size());
         drawn.forEach(op -> lanes.add(op.mark(Look.CONTEXT)));
         String all = drawn.size() < around.size() ? "The last " + CONTEXT_MAX + " operations" : "All operations";
@@ -114,9 +111,7 @@ public final class OrderPicture {
         String next = PictureText.cut(String.valueOf(valueAfter(newer)), 40);
         String gap = scene.duration(misfit.from() - newer.to());
         lanes.step(
-                isRead(newer)
-                        ? "A read returned the newer value " + next
-                        : "A write of " + next + " replaced " + value,
+                isRead(newer) ? "A read returned the newer value " + next : "A write of " + next + " replaced " + value,
                 scene.origin(newer),
                 newer.bar(false));
         lanes.step(

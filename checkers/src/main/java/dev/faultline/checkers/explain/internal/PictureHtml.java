@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 /** Writes pictures as HTML that is also well-formed XML. All text is in the markup; only the drawings need the script. */
 public final class PictureHtml {
     /** A page that has this tag needs the script. */
-public static final String START = "<div class=\"pictures\">";
+    public static final String START = "<div class=\"pictures\">";
 
-private static final int TEXT_MAX = 1500;
+    private static final int TEXT_MAX = 1500;
     private static final String PAGE = """
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8"/><meta name="viewport" content="width=device-width,initial-scale=1"/>

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * What was seen around a violation. A history that is checked alone has no nodes or faults.
@@ -32,8 +34,8 @@ public record Scene(List<PictureOperation> operations, List<Node> nodes, List<Fa
      *
      * @param action what it did, in a sentence without a full stop
      * @param effectFrom by when it had taken effect
- * @param effectTo when its heal began
- * @param effect a word for the state of its targets
+     * @param effectTo when its heal began
+     * @param effect a word for the state of its targets
      * @param cutOff the minority of a proved partition into two sides; otherwise empty
      */
     public record Fault(
@@ -41,7 +43,10 @@ public record Scene(List<PictureOperation> operations, List<Node> nodes, List<Fa
             String action,
             boolean proved,
             long from,
-            long to, long effectFrom, long effectTo, List<String> targets,
+            long to,
+            long effectFrom,
+            long effectTo,
+            List<String> targets,
             String effect,
             List<String> cutOff) {}
 
@@ -76,6 +81,13 @@ public record Scene(List<PictureOperation> operations, List<Node> nodes, List<Fa
                 return size;
             }
         };
+    }
+
+    public List<PictureOperation> select(Predicate<PictureOperation> wanted) {
+        int[] chosen = IntStream.range(0, operations.size())
+                .filter(i -> wanted.test(operations.get(i)))
+                .toArray();
+        return onDemand(chosen.length, i -> operations.get(chosen[i]));
     }
 
     Optional<PictureOperation> find(long id) {

@@ -8,9 +8,9 @@ import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Shows lost or duplicated writes among the other writes of that time, beside what the later reads returned. */
@@ -53,10 +53,8 @@ final class WritesPicture {
 
     static List<PictureOperation> writesOf(Scene scene, Evidence.Duplicated duplicated) {
         Set<String> values = Set.copyOf(duplicated.values());
-        return scene.operations().stream()
-                .filter(op -> op.function().equals(duplicated.function())
-                        && values.contains(op.value().get()))
-                .toList();
+        return scene.select(op -> op.function().equals(duplicated.function())
+                && values.contains(op.value().get()));
     }
 
     /** Returns all writes if they are so scattered that no burst has a third of them. */
@@ -79,7 +77,7 @@ final class WritesPicture {
         boolean answered = burst.stream().allMatch(op -> op.isOk() && !op.node().isEmpty());
         String some = count(burst.size(), "write");
         String title = answered ? nodes(burst) + " acknowledged " + some : some + were(burst.size()) + lost.known();
-        group(title, "", count(burst.size()) + " " + lost.known() + ", then " + fate);
+        group(title, "", lost.known() + ", then " + fate);
         lanes.points(fate, burst, op -> op.mark(Look.CROSS));
 
         String them =
@@ -103,9 +101,11 @@ final class WritesPicture {
             String found = "\n" + count(lost.total() - writes.size()) + "\tfound\n";
             tally(reads + them, scene.get(proof.operation()), "", "Final reads\n" + tally.replace("\n", found));
         }
-        String headline = atLeast + count(lost.count()) + " of " + count(lost.total(), lost.known() + " write")
-                + were(lost.count()) + "lost";
-        return picture(atLeast + count(lost.count(), "write") + " lost", capital(headline), first);
+        String share = lost.total() == 1
+                ? "the only " + lost.known() + " write"
+                : count(lost.count()) + " of " + count(lost.total(), lost.known() + " write");
+        String headline = atLeast + share + were(lost.count()) + "lost";
+        return picture(atLeast + count(lost.count(), "write") + " lost", capital(headline));
     }
 
     private Picture duplicated(Evidence.Duplicated duplicated) {
@@ -119,7 +119,7 @@ final class WritesPicture {
         group(
                 count(burst.size(), "write") + were(burst.size()) + "sent" + once,
                 took,
-                count(burst.size()) + " sent" + once + ", then duplicated");
+                "sent" + once + ", then duplicated");
         lanes.points("duplicated", burst, op -> op.mark(Look.TWICE));
         PictureOperation read = scene.get(duplicated.read());
         String repeated = PictureText.cut(PictureText.list(duplicated.values()), 80);
@@ -128,18 +128,17 @@ final class WritesPicture {
                 read,
                 "Seen in a " + read.function() + ". ",
                 "Read back\n" + count(values) + "\tmore than once");
-        return picture(
-                count(values, "write") + " duplicated",
-                count(values, "write") + were(values) + "duplicated",
-                burst.get(0).from());
+        return picture(count(values, "write") + " duplicated", count(values, "write") + were(values) + "duplicated");
     }
 
     private void group(String title, String remark, String label) {
+        String subject = burst.size() == 1 ? burst.get(0).text() : count(burst.size());
         int others = writes.size() - burst.size();
-        String detail = (burst.size() == 1 ? "It ended " : "They ended ") + scene.period(first, last) + (burst.size() == 1 ? ": " : ", starting with ")
+        String detail = (burst.size() == 1 ? "It ended " : "They ended ") + scene.period(first, last)
+                + (burst.size() == 1 ? ": " : ", starting with ")
                 + burst.get(0).text() + "." + remark
                 + (others == 0 ? "" : " The same happened to " + count(others) + " more at other times.");
-        lanes.step(title, detail, new Mark(Look.GROUP, "", first, last, label));
+        lanes.step(title, detail, new Mark(Look.GROUP, "", first, last, subject + " " + label));
     }
 
     /** @param lines a heading, and then lines of a number, a tab and its meaning */
@@ -150,7 +149,8 @@ final class WritesPicture {
         lanes.step(title, detail, new Mark(Look.TALLY, "", read.from(), read.to(), lines, read.id()));
     }
 
-    private Picture picture(String label, String headline, long began) {
+    private Picture picture(String label, String headline) {
+        long began = burst.get(0).from();
         List<Scene.Fault> near = scene.faultsDuring(began, last + NEAR_NANOS);
         long start = near.stream()
                 .mapToLong(Scene.Fault::from)
@@ -168,12 +168,11 @@ final class WritesPicture {
         long to = end + margin;
 
         Set<Long> affected = writes.stream().map(PictureOperation::id).collect(Collectors.toSet());
-        Map<Boolean, List<PictureOperation>> others = scene.operations().stream()
-                .filter(op -> op.to() >= from && op.to() <= to && !affected.contains(op.id()))
-                .filter(op -> op.function().equals(burst.get(0).function()))
-                .collect(Collectors.partitioningBy(PictureOperation::isOk));
-        others.forEach((ok, ops) -> lanes.points(
-                ok ? "acknowledged" : "not acknowledged", ops, op -> op.mark(ok ? Look.DOT : Look.HOLLOW)));
+        String function = burst.get(0).function();
+        Predicate<PictureOperation> other =
+                op -> op.to() >= from && op.to() <= to && op.function().equals(function) && !affected.contains(op.id());
+        lanes.points("acknowledged", scene.select(other.and(op -> op.isOk())), op -> op.mark(Look.DOT));
+        lanes.points("not acknowledged", scene.select(other.and(op -> !op.isOk())), op -> op.mark(Look.HOLLOW));
         String timing = near.stream()
                 .filter(Scene.Fault::proved)
                 .map(this::timing)
@@ -201,7 +200,10 @@ final class WritesPicture {
             boolean during = writes.get(writes.size() - 1).to() > fault.from();
             return Optional.of(accepted + " just before " + (during ? "or during " : "") + fault.label());
         }
-        boolean isolated = writes.stream().allMatch(op -> fault.cutOff().contains(op.node()) && op.to() >= fault.effectFrom() && op.from() <= fault.effectTo());
+        boolean isolated = writes.stream()
+                .allMatch(op -> fault.cutOff().contains(op.node())
+                        && op.to() >= fault.effectFrom()
+                        && op.from() <= fault.effectTo());
         return Optional.of(accepted + (isolated ? " while cut off by a partition" : " during " + fault.label()));
     }
 

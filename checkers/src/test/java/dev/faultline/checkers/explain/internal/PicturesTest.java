@@ -1,27 +1,27 @@
 package dev.faultline.checkers.explain.internal;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.verdict.Witness;
-import dev.faultline.checkers.verdict.Cited;
-import dev.faultline.checkers.verdict.Invalid;
-import dev.faultline.checkers.verdict.Checker;
-import dev.faultline.checkers.internal.Evidence.Citation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.collections.ReplicaChecker;
 import dev.faultline.checkers.collections.SetChecker;
 import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.lock.MutualExclusionWitness;
 import dev.faultline.checkers.lock.MutualExclusionWitness.Holder;
 import dev.faultline.checkers.txn.ListAppendChecker;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +40,8 @@ class PicturesTest {
     }
 
     private void partition(long from, long to, boolean proved) {
-        faults.add(new Scene.Fault("F1", "F1 cut n1 off", proved, from * MS, to * MS, from * MS, to * MS, List.of(), "", List.of("n1")));
+        faults.add(new Scene.Fault(
+                "F1", "F1 cut n1 off", proved, from * MS, to * MS, from * MS, to * MS, List.of(), "", List.of("n1")));
     }
 
     private Scene scene() {
@@ -55,11 +56,14 @@ class PicturesTest {
 
     private Picture picture(Witness witness) {
         List<Citation> cited = witness.cited().stream().map(Citation::of).toList();
-        return Pictures.of(scene(), WitnessEvidence.of(witness), witness.summary(), cited).get(0);
+        return Pictures.of(scene(), WitnessEvidence.of(witness), witness.summary(), cited)
+                .get(0);
     }
 
     private static List<String> titles(Picture picture) {
-        return picture.steps().stream().map(step -> step.title().replace('\u00a0', ' ')).toList();
+        return picture.steps().stream()
+                .map(step -> step.title().replace('\u00a0', ' '))
+                .toList();
     }
 
     private void loseWrites(int count) {
@@ -72,12 +76,20 @@ class PicturesTest {
     void lost_writes_are_counted_in_full_and_a_polled_election_has_a_range() {
         loseWrites(1500);
         partition(900, 5000, true);
-        nodes.add(new Scene.Node("n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 2000 * MS, 9000 * MS, true))));
+        nodes.add(new Scene.Node(
+                "n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 2000 * MS, 9000 * MS, true))));
 
         Picture picture = picture(new SetChecker());
 
-        assertThat(picture.headline()).isEqualTo("1,500 of 1,501 acknowledged writes were lost: n1 accepted them while cut off by a partition.");
-        assertThat(titles(picture)).containsExactly("F1 cut n1 off", "n1 acknowledged 1,500 writes", "n2 became the leader", "The final read lacks those 1,500");
+        assertThat(picture.headline())
+                .isEqualTo(
+                        "1,500 of 1,501 acknowledged writes were lost: n1 accepted them while cut off by a partition.");
+        assertThat(titles(picture))
+                .containsExactly(
+                        "F1 cut n1 off",
+                        "n1 acknowledged 1,500 writes",
+                        "n2 became the leader",
+                        "The final read lacks those 1,500");
         assertThat(picture.steps().get(2).detail()).contains("Between 1.500", "2.000", "polled");
         assertThat(PictureHtml.of(List.of(picture), List.of())).contains("lost (1 in 3 drawn)");
     }
@@ -86,9 +98,11 @@ class PicturesTest {
     void an_unproved_fault_and_a_leader_whose_election_was_not_seen_get_no_step() {
         loseWrites(2);
         partition(900, 5000, false);
-        nodes.add(new Scene.Node("n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 1500 * MS, 9000 * MS, false))));
+        nodes.add(new Scene.Node(
+                "n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 1500 * MS, 9000 * MS, false))));
 
-        assertThat(titles(picture(new SetChecker()))).containsExactly("n1 acknowledged 2 writes", "The final read lacks those 2");
+        assertThat(titles(picture(new SetChecker())))
+                .containsExactly("n1 acknowledged 2 writes", "The final read lacks those 2");
         assertThat(picture(new SetChecker()).headline()).endsWith("were lost.");
     }
 
@@ -117,7 +131,10 @@ class PicturesTest {
     void a_cycle_has_a_card_for_each_transaction_with_only_the_steps_that_matter(int length) {
         Keyword read = Keyword.of("r");
         for (int i = 0; i < length; i++) {
-            List<Object> steps = List.of(List.of(read, 99, List.of()), List.of(read, i, List.of()), List.of(Keyword.of("append"), (i + 1) % length, 1));
+            List<Object> steps = List.of(
+                    List.of(read, 99, List.of()),
+                    List.of(read, i, List.of()),
+                    List.of(Keyword.of("append"), (i + 1) % length, 1));
             events.add(0, Event.invoke(i, "txn", steps));
             events.add(Event.ok(i, "txn", steps));
         }
@@ -126,8 +143,12 @@ class PicturesTest {
 
         assertThat(titles(picture)).hasSize(length + 1).contains("T" + length + " must come before T1");
         assertThat(((CyclePicture.Cards) picture.views().get(0).drawing()).cards())
-                .extracting(card -> card.edge().reason()).hasSize(length)
-                .allMatch(why -> why.source() != null && why.source().position() == 2 && why.target() != null && why.target().position() == 3);
+                .extracting(card -> card.edge().reason())
+                .hasSize(length)
+                .allMatch(why -> why.source() != null
+                        && why.source().position() == 2
+                        && why.target() != null
+                        && why.target().position() == 3);
     }
 
     @Test
@@ -139,8 +160,11 @@ class PicturesTest {
         events.add(4, Event.invoke(4, "write", 1).at(20 * MS));
         Picture other = new OrderPicture(scene(), "k", 5).of(List.of(0L, 2L, 5L), "", List.of());
 
-        assertThat(stale.headline()).isEqualTo("A read was stale: n3 returned 1 for key k, 35\u00a0ms after a write of 2 had replaced it.");
-        assertThat(PictureHtml.of(List.of(other), List.of())).doesNotContain("stale", "Only one").contains("2 operations may have written 1");
+        assertThat(stale.headline())
+                .isEqualTo("A read was stale: n3 returned 1 for key k, 35\u00a0ms after a write of 2 had replaced it.");
+        assertThat(PictureHtml.of(List.of(other), List.of()))
+                .doesNotContain("stale", "Only one")
+                .contains("2 operations may have written 1");
     }
 
     @Test
@@ -152,8 +176,13 @@ class PicturesTest {
         Holder older = new Holder(all.get(0), MS, MS, 3001 * MS);
         Holder newer = new Holder(all.get(1), 0, 0, 0);
 
-        assertThat(titles(picture(new MutualExclusionWitness("a", all.get(2), all.get(1), Optional.of(older), Optional.of(newer), 2000))))
-                .containsExactly("Process 1 got the lock", "It did nothing for 3.00 s", "Process 2 got the same lock", "A write with the old token 5 still succeeded");
+        assertThat(titles(picture(new MutualExclusionWitness(
+                        "a", all.get(2), all.get(1), Optional.of(older), Optional.of(newer), 2000))))
+                .containsExactly(
+                        "Process 1 got the lock",
+                        "It did nothing for 3.00 s",
+                        "Process 2 got the same lock",
+                        "A write with the old token 5 still succeeded");
     }
 
     @Test
@@ -169,8 +198,12 @@ class PicturesTest {
     @Test
     void any_other_violation_shows_its_wrong_operation_however_late_it_is_cited() {
         IntStream.range(0, 20).forEach(i -> call(1, 10L * i, "add", i, i));
-        Cited[] cited = History.of(events).operations().stream().map(op -> new Cited(op, "counted", op.invokedRank() == 38)).toArray(Cited[]::new);
+        Cited[] cited = History.of(events).operations().stream()
+                .map(op -> new Cited(op, "counted", op.invokedRank() == 38))
+                .toArray(Cited[]::new);
 
-        assertThat(titles(picture(Witness.of("the sum is wrong", cited)))).hasSize(9).endsWith("Add 19: counted");
+        assertThat(titles(picture(Witness.of("the sum is wrong", cited))))
+                .hasSize(9)
+                .endsWith("Add 19: counted");
     }
 }

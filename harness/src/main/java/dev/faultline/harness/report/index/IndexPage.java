@@ -66,8 +66,8 @@ record IndexPage(
 
     /** One line that no filter changes. */
     static String totals(List<IndexedRun> all) {
-List<IndexedRun> runs = all.stream().filter(run -> run.hunt() == null).toList();
-int ofHunts = all.size() - runs.size();
+        List<IndexedRun> runs = all.stream().filter(run -> run.hunt() == null).toList();
+        int ofHunts = all.size() - runs.size();
         if (all.isEmpty()) {
             return "No runs are stored here.";
         }
@@ -82,7 +82,8 @@ int ofHunts = all.size() - runs.size();
         List<String> parts = new ArrayList<>();
         counts.forEach((state, count) -> parts.add(
                 Figures.count(count) + " " + state.word() + foreseen(state, count, surprises.getOrDefault(state, 0))));
-        return Figures.count(runs.size(), "run", "runs") + ": " + String.join(", ", parts) + (ofHunts == 0 ? "" : "; and " + Figures.count(ofHunts, "run", "runs") + " within hunts");
+        return Figures.count(runs.size(), "run", "runs") + ": " + String.join(", ", parts)
+                + (ofHunts == 0 ? "" : "; and " + Figures.count(ofHunts, "run", "runs") + " within hunts");
     }
 
     private static String foreseen(RunState state, int count, int surprises) {
@@ -95,7 +96,7 @@ int ofHunts = all.size() - runs.size();
 
     private void table(Html html, Filters filters, long unexpected) {
         html.open("div", "class", "card scroll");
-html.open("table", "class", "stackable runs", "id", "runs")
+        html.open("table", "class", "stackable runs", "id", "runs")
                 .open("thead")
                 .open("tr");
         for (String column : IndexRow.COLUMNS) {

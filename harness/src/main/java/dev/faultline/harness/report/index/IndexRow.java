@@ -1,18 +1,23 @@
 package dev.faultline.harness.report.index;
 
-import java.util.stream.Stream;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Renders one run as a row of the index, with its verdict, system, faults and metrics. */
 final class IndexRow {
-    static final List<String> COLUMNS = Stream.of(List.of("verdict", "reason", "system, workload", "faults", "seed", "ok operations"), KeyMetric.FEATURED.stream().map(metric -> metric.word()).toList(), List.of("duration", "started")).flatMap(List::stream).toList();
+    static final List<String> COLUMNS = Stream.of(
+                    List.of("verdict", "reason", "system, workload", "faults", "seed", "ok operations"),
+                    KeyMetric.FEATURED.stream().map(metric -> metric.word()).toList(),
+                    List.of("duration", "started"))
+            .flatMap(List::stream)
+            .toList();
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final int NAME_CHARS = 40;
@@ -38,8 +43,10 @@ final class IndexRow {
         html.close();
         html.open("td", "data-l", "reason", "class", "rs").leaf("a", run.sentence(), "href", run.link());
         if (run.hunt() != null) {
-html.open("small").leaf("a", "part of a hunt", "href", run.hunt().link()).close();
-} else if (!run.test().isEmpty()) {
+            html.open("small")
+                    .leaf("a", "part of a hunt", "href", run.hunt().link())
+                    .close();
+        } else if (!run.test().isEmpty()) {
             html.leaf("small", Shown.cut(run.test(), TEST_CHARS));
         }
         html.close();
@@ -50,9 +57,11 @@ html.open("small").leaf("a", "part of a hunt", "href", run.hunt().link()).close(
         IndexedRun.Measured measured = run.measured();
         cell(html, "ok operations", measured.ok() == null ? Figures.DASH : Figures.count(measured.ok()));
         for (int i = 0; i < KeyMetric.FEATURED.size(); i++) {
-String text = measured.metrics().isEmpty() ? KeyMetric.NOT_MEASURED : measured.metrics().get(i).text();
-cell(html, KeyMetric.FEATURED.get(i).word(), text.equals(KeyMetric.NOT_MEASURED) ? Figures.DASH : text);
-}
+            String text = measured.metrics().isEmpty()
+                    ? KeyMetric.NOT_MEASURED
+                    : measured.metrics().get(i).text();
+            cell(html, KeyMetric.FEATURED.get(i).word(), text.equals(KeyMetric.NOT_MEASURED) ? Figures.DASH : text);
+        }
         cell(
                 html,
                 "duration",

@@ -1,16 +1,16 @@
 package dev.faultline.harness.report.index;
 
-import java.util.List;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,9 @@ record IndexedRun(
         Map<String, Integer> faults,
         int unproved,
         Measured measured,
-        String page, Set<String> rounds, @Nullable IndexedRun hunt) {
+        String page,
+        Set<String> rounds,
+        @Nullable IndexedRun hunt) {
     static final Comparator<IndexedRun> NEWEST_FIRST = Comparator.comparing(IndexedRun::started)
             .reversed()
             .thenComparing(IndexedRun::folder, Comparator.reverseOrder());
@@ -57,28 +59,44 @@ record IndexedRun(
      * @param metrics the featured metrics, or none
      * @param durationNanos how long operations ran, as far as recorded
      */
-    record Measured(@Nullable Long ok, List<KeyMetric> metrics, @Nullable Long durationNanos) {
-static final Measured NOTHING = new Measured(null, List.of(), null);
-}
+    record Measured(
+            @Nullable Long ok,
+            List<KeyMetric> metrics,
+            @Nullable Long durationNanos) {
+        static final Measured NOTHING = new Measured(null, List.of(), null);
+    }
 
-/**
- * Assigns each run to its hunt. A hunt repeats and shrinks a round under the same seed, and none of these runs
- * belongs to a named test.
- */
-static List<IndexedRun> withHunts(List<IndexedRun> runs) {
-Map<String, IndexedRun> byFolder = new HashMap<>();
-runs.forEach(hunt -> hunt.rounds.forEach(round -> byFolder.put(round, hunt)));
-Map<String, List<IndexedRun>> bySeed = runs.stream().filter(run -> byFolder.containsKey(run.folder))
-.collect(Collectors.groupingBy(IndexedRun::seedOfTest, Collectors.mapping(run -> byFolder.get(run.folder), Collectors.toList())));
-return runs.stream().map(run -> bySeed.getOrDefault(run.seedOfTest(), List.of()).stream()
-.filter(hunt -> hunt.rounds.contains(run.folder) || (run.test.isEmpty() && !run.started.isBefore(hunt.started))).findFirst().map(run::of).orElse(run)).toList();
-}
+    /**
+     * Assigns each run to its hunt. A hunt repeats and shrinks a round under the same seed, and none of these runs
+     * belongs to a named test.
+     */
+    static List<IndexedRun> withHunts(List<IndexedRun> runs) {
+        Map<String, IndexedRun> byFolder = new HashMap<>();
+        runs.forEach(hunt -> hunt.rounds.forEach(round -> byFolder.put(round, hunt)));
+        Map<String, List<IndexedRun>> bySeed = runs.stream()
+                .filter(run -> byFolder.containsKey(run.folder))
+                .collect(Collectors.groupingBy(
+                        IndexedRun::seedOfTest,
+                        Collectors.mapping(run -> byFolder.get(run.folder), Collectors.toList())));
+        return runs.stream()
+                .map(run -> bySeed.getOrDefault(run.seedOfTest(), List.of()).stream()
+                        .filter(hunt -> hunt.rounds.contains(run.folder)
+                                || (run.test.isEmpty() && !run.started.isBefore(hunt.started)))
+                        .findFirst()
+                        .map(run::of)
+                        .orElse(run))
+                .toList();
+    }
 
-private String seedOfTest() { return system + " " + workload + " " + seed; }
+    private String seedOfTest() {
+        return system + " " + workload + " " + seed;
+    }
 
-private IndexedRun of(IndexedRun owner) {
-return new IndexedRun(folder, started, state, expect, sentence, system, workload, test, seed, faults, unproved, measured, page, rounds, owner);
-}
+    private IndexedRun of(IndexedRun owner) {
+        return new IndexedRun(
+                folder, started, state, expect, sentence, system, workload, test, seed, faults, unproved, measured,
+                page, rounds, owner);
+    }
 
     /** Whether the verdict is unexpected, which includes a pass where a failure was expected. */
     boolean unexpected() {

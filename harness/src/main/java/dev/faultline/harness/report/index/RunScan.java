@@ -1,21 +1,18 @@
 package dev.faultline.harness.report.index;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
-import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.internal.RunLabel;
-import dev.faultline.harness.objective.internal.summary.KeyMetric;
-import dev.faultline.harness.store.MetricsRecord;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,8 +24,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +55,9 @@ public final class RunScan {
     }
 
     /** {@code verdict.json} without the counterexample. */
-record Verdict(String verdict, String sentence, Map<String, Counts> operations, List<Found> findings) {}
+    record Verdict(String verdict, String sentence, Map<String, Counts> operations, List<Found> findings) {}
 
-/** The totals of {@code hunt.json}. */
+    /** The totals of {@code hunt.json}. */
     record Hunt(
             String system,
             long seed,
@@ -67,13 +65,15 @@ record Verdict(String verdict, String sentence, Map<String, Counts> operations, 
             String sentence,
             double seconds,
             Map<String, Tally> workloads,
-            Map<String, Integer> faultsProved, List<Round> rounds, List<Finding> findings) {}
+            Map<String, Integer> faultsProved,
+            List<Round> rounds,
+            List<Finding> findings) {}
 
     record Tally(long ok) {}
 
     record Round(@Nullable String run) {}
 
-record Finding(Round round) {}
+    record Finding(Round round) {}
 
     /** Newest first. */
     public List<IndexedRun> runs() throws IOException {
@@ -135,7 +135,9 @@ record Finding(Round round) {}
     }
 
     private IndexedRun run(RunFolder folder, TestRecord test) throws IOException {
-        FaultsRecord faults = Files.exists(folder.faults()) ? read(folder.faults(), FaultsRecord.class) : new FaultsRecord(List.of(), null, List.of());
+        FaultsRecord faults = Files.exists(folder.faults())
+                ? read(folder.faults(), FaultsRecord.class)
+                : new FaultsRecord(List.of(), null, List.of());
         Map<String, Integer> kinds = new TreeMap<>();
         faults.faults().forEach(fault -> kinds.merge(String.valueOf(fault.kind()), 1, Integer::sum));
         int unproved = (int) faults.faults().stream()
@@ -168,7 +170,9 @@ record Finding(Round round) {}
                 kinds,
                 verdict == null ? 0 : unproved,
                 verdict == null ? IndexedRun.Measured.NOTHING : measured(folder, test, faults, verdict),
-                page(folder), Set.of(), null);
+                page(folder),
+                Set.of(),
+                null);
     }
 
     private IndexedRun hunt(RunFolder folder) throws IOException {
@@ -183,8 +187,12 @@ record Finding(Round round) {}
         Map<String, Integer> faults = new TreeMap<>(hunt.faultsProved());
         faults.values().removeIf(count -> count == 0);
         // The results may have been moved since, so only the last two names of a path count.
-Set<String> rounds = Stream.concat(hunt.rounds().stream(), hunt.findings().stream().map(Finding::round)).flatMap(round -> Stream.ofNullable(round.run())).map(run -> run.replaceFirst(".*/(?=[^/]+/[^/]+$)", "")).collect(Collectors.toSet());
-long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
+        Set<String> rounds = Stream.concat(
+                        hunt.rounds().stream(), hunt.findings().stream().map(Finding::round))
+                .flatMap(round -> Stream.ofNullable(round.run()))
+                .map(run -> run.replaceFirst(".*/(?=[^/]+/[^/]+$)", ""))
+                .collect(Collectors.toSet());
+        long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
         return new IndexedRun(
                 relative(folder.path()),
                 started(folder.path(), null),
@@ -198,7 +206,9 @@ long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
                 faults,
                 0,
                 new IndexedRun.Measured(ok, List.of(), (long) (hunt.seconds() * 1e9)),
-                "hunt.html", rounds, null);
+                "hunt.html",
+                rounds,
+                null);
     }
 
     private static RunLabel label(RunFolder folder) throws IOException {
@@ -210,18 +220,31 @@ long ok = hunt.workloads().values().stream().mapToLong(Tally::ok).sum();
         return Files.exists(folder.report()) ? "report.html#why" : "";
     }
 
-    private static IndexedRun.Measured measured(RunFolder folder, TestRecord test, FaultsRecord faults, Verdict verdict)
-            throws IOException {
+    private static IndexedRun.Measured measured(
+            RunFolder folder, TestRecord test, FaultsRecord faults, Verdict verdict) {
         FaultsRecord.Recovery recovery = faults.recovery();
         Long recoveredAt = recovery == null ? null : recovery.recoveredAt();
         long end = (long) (test.timeLimitSeconds() * 1e9);
         for (FaultsRecord.Window fault : faults.faults()) {
             end = Math.max(end, fault.healEnd() == null ? fault.injectStart() : fault.healEnd());
         }
-        MetricsRecord metrics = Files.exists(folder.metrics()) ? read(folder.metrics(), MetricsRecord.class) : MetricsRecord.none();
-VerdictRecord findings = new VerdictRecord(verdict.verdict(), "", List.of(), verdict.findings(), List.of(), Map.of(), 0);
-return new IndexedRun.Measured(verdict.operations().values().stream().mapToLong(Counts::ok).sum(), KeyMetric.of(metrics, faults, findings), recoveredAt == null ? end : Math.max(end, recoveredAt));
-}
+
+        return new IndexedRun.Measured(
+                verdict.operations().values().stream().mapToLong(Counts::ok).sum(),
+                metrics(folder, faults, verdict),
+                recoveredAt == null ? end : Math.max(end, recoveredAt));
+    }
+
+    private static List<KeyMetric> metrics(RunFolder folder, FaultsRecord faults, Verdict verdict) {
+        VerdictRecord findings =
+                new VerdictRecord(verdict.verdict(), "", List.of(), verdict.findings(), List.of(), Map.of(), 0);
+        try {
+            return KeyMetric.of(read(folder.metrics(), MetricsRecord.class), faults, findings);
+        } catch (IOException | RuntimeException e) {
+            // Missing or damaged metrics must not hide the verdict. The run's report names the damage.
+            return KeyMetric.of(MetricsRecord.none(), faults, findings);
+        }
+    }
 
     private IndexedRun unread(Path path, @Nullable TestRecord test, RunState state, String why) {
         Path parent = path.getParent();
@@ -239,7 +262,9 @@ return new IndexedRun.Measured(verdict.operations().values().stream().mapToLong(
                 Map.of(),
                 0,
                 IndexedRun.Measured.NOTHING,
-                page(new RunFolder(path)), Set.of(), null);
+                page(new RunFolder(path)),
+                Set.of(),
+                null);
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.index;
 
-import java.util.stream.IntStream;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +27,6 @@ final class TestGrid {
     private static final int ROWS_MAX = 200;
     private static final int PROBLEMS_MAX = 4;
     private static final int TEXT_CHARS = 400;
-    
 
     private final List<TestTrack> tracks;
     private final Map<String, String> links = new HashMap<>();
@@ -77,15 +76,17 @@ final class TestGrid {
 
     void draw(Html html) {
         html.leaf("p", totals(tracks) + ".", "class", "totals headline");
-html.open("section", "id", "tests", "class", "card", "style", "--n:" + columns.size());
+        html.open("section", "id", "tests", "class", "card", "style", "--n:" + columns.size());
         String first = columns.get(0).day();
         String last = columns.get(columns.size() - 1).day();
-        html.open("div", "class", "strip days").leaf("h2", "Results " + (first.equals(last) ? "of " + first : "from " + first + " to " + last));
-html.open("div", "class", "cells", "aria-hidden", "true");
-columns.forEach(column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
-html.close();
-Trend.METRICS.forEach(metric -> html.leaf("p", metric.word()));
-html.close();
+        html.open("div", "class", "strip days")
+                .leaf("h2", "Results " + (first.equals(last) ? "of " + first : "from " + first + " to " + last));
+        html.open("div", "class", "cells", "aria-hidden", "true");
+        columns.forEach(
+                column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
+        html.close();
+        Trend.METRICS.forEach(metric -> html.leaf("p", metric.word()));
+        html.close();
         tracks.stream().limit(OPEN_ROWS_MAX).forEach(track -> row(html, track));
         if (tracks.size() > OPEN_ROWS_MAX) {
             List<TestTrack> more = tracks.subList(OPEN_ROWS_MAX, Math.min(ROWS_MAX, tracks.size()));
@@ -105,11 +106,17 @@ html.close();
     private void row(Html html, TestTrack track) {
         html.open("article", "class", "strip").open("div").leaf("h3", Shown.cut(track.test(), TEXT_CHARS));
         Map<Column, List<Session>> byColumn = cells(track, byDay);
-List<List<Session>> cells = columns.stream().map(column -> byColumn.getOrDefault(column, List.of())).toList();
-if (isFlaky(cells.stream().flatMap(List::stream).toList())) {
-html.leaf("span", "flaky", "class", "flaky", "title", "It fails in some runs and passes in others.");
-}
-html.leaf("span", track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "never failed", "class", track.last().failed() ? "bad" : "q");
+        List<List<Session>> cells = columns.stream()
+                .map(column -> byColumn.getOrDefault(column, List.of()))
+                .toList();
+        if (isFlaky(cells.stream().flatMap(List::stream).toList())) {
+            html.leaf("span", "flaky", "class", "flaky", "title", "It fails in some runs and passes in others.");
+        }
+        html.leaf(
+                "span",
+                track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "never failed",
+                "class",
+                track.last().failed() ? "bad" : "q");
         List<TestTrack.Problem> problems =
                 track.problems().limit(PROBLEMS_MAX + 1).toList();
         problems.stream()
@@ -125,14 +132,21 @@ html.leaf("span", track.sessions().stream().anyMatch(Session::failed) ? track.ta
         cells.forEach(sessions -> cell(html, sessions));
         html.close();
         Trend.METRICS.forEach(metric -> Trend.draw(html, metric, cells));
-html.close();
-}
+        html.close();
+    }
 
-/** One unbroken series of failures is a regression, even if it has been fixed. */
-private static boolean isFlaky(List<Session> sessions) {
-long series = IntStream.range(0, sessions.size()).filter(i -> sessions.get(i).failed() && (i == 0 || !sessions.get(i - 1).failed())).count();
-return series > 1 || sessions.stream().filter(Session::failed).flatMap(session -> session.results().stream()).anyMatch(TestResult::passed);
-}
+    /** One unbroken series of failures is a regression, even if it has been fixed. */
+    private static boolean isFlaky(List<Session> sessions) {
+        long series = IntStream.range(0, sessions.size())
+                .filter(i -> sessions.get(i).failed()
+                        && (i == 0 || !sessions.get(i - 1).failed()))
+                .count();
+        return series > 1
+                || sessions.stream()
+                        .filter(Session::failed)
+                        .flatMap(session -> session.results().stream())
+                        .anyMatch(TestResult::passed);
+    }
 
     private void cell(Html html, List<Session> sessions) {
         if (sessions.isEmpty()) {
@@ -162,6 +176,4 @@ return series > 1 || sessions.stream().filter(Session::failed).flatMap(session -
                                 "a", sign.glyph(), "class", classes, "title", title, "aria-label", title, "href", link),
                         () -> html.leaf("span", sign.glyph(), "class", classes, "title", title));
     }
-
-    
 }

@@ -61,7 +61,7 @@ record FindingPicture(RunData run, Scene scene) {
                 .map(line -> new Mark(Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
                 .orElse(new Mark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
         LaneBuilder lanes = new LaneBuilder(scene);
-        lanes.faultSteps(scene.faultsDuring(0, mark.to()));
+        lanes.faultSteps(mark.look() == Look.ALARM ? scene.faultsDuring(0, mark.to()) : List.of());
         lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);
         List<Line> log = quoted.stream()
                 .map(line -> new Line(run.name(line.source(), 40), line.text(), true, -1))
@@ -70,10 +70,7 @@ record FindingPicture(RunData run, Scene scene) {
     }
 
     private Picture picture(String label, String headline, LaneBuilder lanes, List<Line> log) {
-        lanes.points(
-                "succeeded",
-                scene.operations().stream().filter(PictureOperation::isOk).toList(),
-                op -> op.mark(Look.DOT));
+        lanes.points("succeeded", scene.select(PictureOperation::isOk), op -> op.mark(Look.DOT));
         Picture.View view = lanes.toScale("Requests and faults", 0, run.end());
         return new Picture(label, headline, List.of(view), lanes.steps(), log, List.of());
     }

@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.violation;
 
-import dev.faultline.checkers.explain.internal.PictureText;
 import dev.faultline.checkers.explain.internal.PictureOperation;
+import dev.faultline.checkers.explain.internal.PictureText;
 import dev.faultline.checkers.explain.internal.Scene;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
@@ -88,7 +88,17 @@ final class RunScene {
                 : effect.equals(fault.kind()) || hit.isEmpty() ? ": " + summary : " " + effect + " " + whom;
         long to = Math.max(fault.began(), Objects.requireNonNullElse(fault.healEnd(), end));
         List<String> targets = proved && fault.links().isEmpty() ? names(fault.targets()) : List.of();
-        return new Scene.Fault(label, fault.name() + action, proved, fault.injectStart(), to, fault.began(), Objects.requireNonNullElse(fault.healStart(), to), targets, effect, names(cutOff));
+        return new Scene.Fault(
+                label,
+                fault.name() + action,
+                proved,
+                fault.injectStart(),
+                to,
+                fault.began(),
+                Objects.requireNonNullElse(fault.healStart(), to),
+                targets,
+                effect,
+                names(cutOff));
     }
 
     /** The minority of a partition that blocks all its links to the majority, in both directions. */

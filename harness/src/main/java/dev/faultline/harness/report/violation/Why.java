@@ -165,8 +165,6 @@ public final class Why {
         return pictures.get(0).headline();
     }
 
-    
-
     /** One for each picture, in their order. */
     public List<Marker> markers() {
         return pictures.stream()

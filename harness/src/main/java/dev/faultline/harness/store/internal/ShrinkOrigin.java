@@ -24,15 +24,15 @@ public record ShrinkOrigin(String run, int faults, long operations) {
     }
 
     /** The size of a run that lies at this relative path. */
-public static ShrinkOrigin of(RunFolder original, String path) {
+    public static ShrinkOrigin of(RunFolder original, String path) {
         int faults = Json.read(original.faults(), FaultsRecord.class).faults().size();
         long operations = Json.read(original.verdict(), VerdictRecord.class).operations().values().stream()
                 .mapToLong(VerdictRecord.Counts::total)
                 .sum();
-return new ShrinkOrigin(path, faults, operations);
-}
+        return new ShrinkOrigin(path, faults, operations);
+    }
 
-public static void write(RunFolder original, RunFolder shrunk) {
+    public static void write(RunFolder original, RunFolder shrunk) {
         try {
             Path relative =
                     shrunk.path().toRealPath().relativize(original.path().toRealPath());

@@ -1,12 +1,7 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.stored.RunData;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.objective.internal.summary.KeyMetric;
-import dev.faultline.harness.report.stored.RunReader;
-import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.RunMemory;
@@ -27,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,28 +147,33 @@ class IndexTest {
 
     @Test
     void a_row_has_the_metrics_of_its_report_and_dashes_where_nothing_was_measured() throws Exception {
-RunFolder folder = StoredRuns.invalid(results, "2026-11-22T10.00.00");
-RunData run = RunReader.read(folder);
-stored("2026-11-22T12.00.00", "valid", "without", null);
-List<String> metrics = KeyMetric.of(run.metrics(), run.faults(), run.verdict()).stream().map(metric -> metric.text().replace(KeyMetric.NOT_MEASURED, "–").replace('\u00a0', ' ')).toList();
+        Files.writeString(
+                stored("2026-11-22T10.00.00", "valid", "measured", null).metrics(), """
+        {"replies": {"ok": 1045}, "latencyMillis": {"all": {"count": 1045, "p99.0": 470}},
+         "availability": {"run": {"upNanos": 3, "totalNanos": 4}, "latencyMillis": {"all": {"count": 1100, "p99.0": 9000}}}}""");
+        Files.writeString(
+                stored("2026-11-22T12.00.00", "valid", "without", null).metrics(), "{ torn");
 
-assertThat(metrics).anyMatch(text -> text.endsWith("ms"));
-assertThat(cells(run.verdict().sentence())).containsSequence(metrics);
-assertThat(cells("without")).containsSequence("1,234", "–", "–", "–", "–", "–");
-}
+        assertThat(cells("measured")).containsSubsequence("1,234", "75.00 %", "470 ms");
+        assertThat(cells("without")).containsSequence("1,234", "–", "–", "–", "–", "–");
+    }
 
-@Test
-void a_hunt_stands_for_its_round_and_that_round_s_repetitions_but_not_for_a_named_test() throws Exception {
-stored("2026-11-22T10.00.00", "invalid", "the round", null);
-stored("2026-11-22T10.01.00", "invalid", "shrunk", null);
-Json.write(RunLabel.file(stored("2026-11-22T11.00.00", "invalid", "later", null)), new RunLabel("orders", null));
-Files.writeString(Files.createDirectories(results.resolve("hunts/2020-01-01T09.00.00")).resolve("hunt.json"), """
+    @Test
+    void a_hunt_stands_for_its_round_and_that_round_s_repetitions_but_not_for_a_named_test() throws Exception {
+        stored("2026-11-22T10.00.00", "invalid", "the round", null);
+        stored("2026-11-22T10.01.00", "invalid", "shrunk", null);
+        Json.write(
+                RunLabel.file(stored("2026-11-22T11.00.00", "invalid", "later", null)), new RunLabel("orders", null));
+        Files.writeString(
+                Files.createDirectories(results.resolve("hunts/2020-01-01T09.00.00"))
+                        .resolve("hunt.json"),
+                """
         {"system": "etcd", "verdict": "invalid", "sentence": "round 1",
          "rounds": [{"run": "/elsewhere/etcd-register/2026-11-22T10.00.00"}]}""");
 
-assertThat(text()).contains("Unexpected verdicts: 2", "2 runs: 2 invalid; and 2 runs within hunts");
-assertThat(cells("shrunk")).contains("shrunkpart of a hunt");
-}
+        assertThat(text()).contains("Unexpected verdicts: 2", "2 runs: 2 invalid; and 2 runs within hunts");
+        assertThat(cells("shrunk")).contains("shrunkpart of a hunt");
+    }
 
     private List<String> cells(String sentence) throws Exception {
         Element row = ParsedPage.of(page()).elements("tr").stream()
@@ -233,7 +234,9 @@ assertThat(cells("shrunk")).contains("shrunkpart of a hunt");
                 Map.of("partition", 3, "kill", 2, "slow", 1),
                 0,
                 new IndexedRun.Measured(5657L, List.of(), 61_000_000_000L),
-                "report.html#why", Set.of(), null);
+                "report.html#why",
+                Set.of(),
+                null);
     }
 
     @Test

@@ -1,24 +1,24 @@
 package dev.faultline.harness.report.violation;
 
-import java.util.List;
-import java.util.Map;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import dev.faultline.checkers.internal.Evidence;
-import dev.faultline.harness.report.Html;
-import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.EvidenceFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.FailedStarts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +34,16 @@ class WhyTest {
 
     private Why why(String checker, Map<String, Object> details, Violation... violations) {
         VerdictRecord.Found found = new VerdictRecord.Found(checker, "invalid", "it broke", details);
-        Json.write(folder.verdict(), new VerdictRecord("invalid", "it broke", List.of(), List.of(found), List.of(violations), Map.of(), 0));
+        Json.write(
+                folder.verdict(),
+                new VerdictRecord("invalid", "it broke", List.of(), List.of(found), List.of(violations), Map.of(), 0));
         return Why.of(RunReader.read(folder));
     }
 
     private Why citing(long invocation) {
         VerdictRecord.Cited cited = new VerdictRecord.Cited(invocation, "is gone", true, true);
-        return why("set", Map.of(), new Violation(null, "it broke", invocation, List.of(), List.of(), "", List.of(cited)));
+        return why(
+                "set", Map.of(), new Violation(null, "it broke", invocation, List.of(), List.of(), "", List.of(cited)));
     }
 
     private static String text(Why why) {
@@ -51,8 +54,11 @@ class WhyTest {
 
     @Test
     void counts_come_from_the_evidence_and_not_from_the_cited_examples() {
-        List<Long> lost = Evidence.ranks(StoredRuns.invalidHistory().operations().subList(0, 3));
-        Json.write(EvidenceFile.in(folder), new EvidenceFile(List.of(new Evidence.Lost(9, "acknowledged", 3, lost, 0, null))));
+        List<Long> lost =
+                Evidence.ranks(StoredRuns.invalidHistory().operations().subList(0, 3));
+        Json.write(
+                EvidenceFile.in(folder),
+                new EvidenceFile(List.of(new Evidence.Lost(9, "acknowledged", 3, lost, 0, null))));
 
         Why why = citing(lost.get(0));
 
@@ -63,7 +69,8 @@ class WhyTest {
     @Test
     void damaged_evidence_leaves_the_cited_operations() throws IOException {
         long first = StoredRuns.invalidHistory().operations().get(0).invokedRank();
-        for (String content : List.of("", "{", "{}", "{\"evidence\": [{\"kind\": \"lost\"}]}", "{\"evidence\": [{\"kind\": \"new\"}]}")) {
+        for (String content : List.of(
+                "", "{", "{}", "{\"evidence\": [{\"kind\": \"lost\"}]}", "{\"evidence\": [{\"kind\": \"new\"}]}")) {
             Files.writeString(EvidenceFile.in(folder), content);
 
             assertThat(text(citing(first))).as(content).contains(": is gone", "A picture could not be drawn");
@@ -72,20 +79,32 @@ class WhyTest {
 
     @Test
     void a_false_check_shows_each_change_of_its_output() {
-        CheckRecord.append(folder, List.of(result(1, Outcome.TRUE, "0"), result(2, Outcome.TRUE, "0"), result(3, Outcome.FALSE, "<i>"), result(4, Outcome.FALSE, "7")));
+        CheckRecord.append(
+                folder,
+                List.of(
+                        result(1, Outcome.TRUE, "0"),
+                        result(2, Outcome.TRUE, "0"),
+                        result(3, Outcome.FALSE, "<i>"),
+                        result(4, Outcome.FALSE, "7")));
 
         assertThat(text(why("checks", Map.of("anomalies", Map.of("\"sums\"", "")))))
-                .contains("at 1.000 s true: 0\nat 3.000 s false: &lt;i&gt;\nat 4.000 s false: 7", "last true at 2.000 s", "When it ran at 3.000 s");
+                .contains(
+                        "at 1.000 s true: 0\nat 3.000 s false: &lt;i&gt;\nat 4.000 s false: 7",
+                        "last true at 2.000 s",
+                        "When it ran at 3.000 s");
     }
 
     private static CheckRecord result(long second, Outcome outcome, String output) {
         long at = second * 1_000_000_000;
-        return new CheckRecord("sums", CheckRecord.When.ALWAYS, CheckRecord.Phase.LOAD, outcome, at, at, output);
+        return new CheckRecord(
+                "sums", CheckRecord.When.ALWAYS, CheckRecord.Phase.LOAD, outcome, at, at, output, List.of());
     }
 
     @Test
     void a_node_that_cannot_start_shows_its_first_error() {
-        FailedStarts.of(List.of(new FailedStarts.Failure("n1", "F1 (kill n1)", "it exited 3 times", List.of("exiting"), "bad checksum"))).write(folder);
+        FailedStarts.of(List.of(new FailedStarts.Failure(
+                        "n1", "F1 (kill n1)", "it exited 3 times", List.of("exiting"), "bad checksum")))
+                .write(folder);
 
         Why why = why("restart", Map.of());
 

@@ -1,18 +1,18 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.report.Figures;
-import dev.faultline.harness.report.stored.RunReader;
-import dev.faultline.harness.report.violation.Why;
-import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.report.Command;
+import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
+import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.run.Version;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Row;
 import dev.faultline.hunt.internal.HuntRecord.Shrunk;
@@ -39,9 +39,10 @@ import org.jspecify.annotations.Nullable;
  * @param folder the hunt's directory
  */
 public record HuntPage(Path folder) {
-    
+
     private static final String UNFINISHED = "unfinished";
-    
+
+    private static final int HEADLINE_CHARS = 160;
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH.mm.ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -106,14 +107,18 @@ public record HuntPage(Path folder) {
     }
 
     private void draw(Html html, HuntRecord hunt, @Nullable Shrunk stall, boolean finished) {
-String found = Figures.count(hunt.findings().size(), "finding", "findings");
-PlainPage.sign(html.open("p", "class", "totals headline"), hunt.verdict()).text(" " + (finished && !hunt.findings().isEmpty() ? found : hunt.sentence())).close();
-html.open("p", "class", "q").text(HuntText.time(hunt) + " · seed " + hunt.seed() + " · ");
-PlainPage.link(html, "All runs", "../../index.html").close();
-hunt.findings().forEach(finding -> finding(html, finding, hunt, finished));
-shrunk(html, stall);
-command(section(html, "Repeat the hunt"), hunt.command());
-html.close();
+        String found = finished && !hunt.findings().isEmpty()
+                ? Figures.count(hunt.findings().size(), "finding", "findings")
+                : hunt.sentence();
+        PlainPage.sign(html.open("p", "class", found.length() > HEADLINE_CHARS ? "totals" : "headline"), hunt.verdict())
+                .text(" " + found)
+                .close();
+        html.open("p", "class", "q").text(HuntText.time(hunt) + " · seed " + hunt.seed() + " · ");
+        PlainPage.link(html, "All runs", "../../index.html").close();
+        hunt.findings().forEach(finding -> finding(html, finding, hunt, finished));
+        shrunk(html, stall);
+        command(section(html, "Repeat the hunt"), hunt.command());
+        html.close();
         paragraphs(html, "Known symptoms", HuntText.known(hunt));
         paragraphs(html, "Failed starts", HuntText.remarks(hunt));
         covered(html, hunt);
@@ -202,34 +207,48 @@ html.close();
     }
 
     /** @param drawn whether to draw its picture, which takes too long to do after every round */
-private void finding(Html html, Finding finding, HuntRecord hunt, boolean drawn) {
-RoundResult round = finding.round();
-Optional<Why> why = Optional.ofNullable(finding.shrunk() == null ? round.run() : finding.shrunk().run()).filter(run -> drawn)
-.map(run -> Why.of(RunReader.read(new RunFolder(Path.of(run))))).filter(pictures -> !pictures.isEmpty());
-html.open("section", "class", "card finding").leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
-html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
-link(html, "Report of round " + round.number(), round.run()).text(": " + String.join("; ", HuntText.notes(finding)) + ".").close();
-why.ifPresent(pictures -> pictures.draw(html));
-shrunk(html, finding.shrunk());
-if (finding.shrunk() == null) { command(html, round.command()); }
-html.close();
-}
+    private void finding(Html html, Finding finding, HuntRecord hunt, boolean drawn) {
+        RoundResult round = finding.round();
+        Optional<Why> why = Optional.ofNullable(
+                        finding.shrunk() == null
+                                ? round.run()
+                                : finding.shrunk().run())
+                .filter(run -> drawn)
+                .map(run -> Why.of(RunReader.read(new RunFolder(Path.of(run)))))
+                .filter(pictures -> !pictures.isEmpty());
+        html.open("section", "class", "card finding")
+                .leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
+        html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
+        link(html, "Report of round " + round.number(), round.run())
+                .text(": " + String.join("; ", HuntText.notes(finding)) + ".")
+                .close();
+        why.ifPresent(pictures -> pictures.draw(html));
+        shrunk(html, finding.shrunk());
+        if (finding.shrunk() == null) {
+            command(html, round.command());
+        }
+        html.close();
+    }
 
-private void shrunk(Html html, @Nullable Shrunk shrunk) {
-if (shrunk == null) { return; }
-link(html.open("p", "class", "strong"), "Shrunk run", shrunk.run());
-RunFolder run = new RunFolder(Path.of(shrunk.run()));
-if (Files.exists(ShrinkOrigin.file(run))) {
-html.text(": " + size(ShrinkOrigin.of(run, "")) + ", down from " + size(Json.read(ShrinkOrigin.file(run), ShrinkOrigin.class)));
-}
-command(html.close(), shrunk.command());
-}
+    private void shrunk(Html html, @Nullable Shrunk shrunk) {
+        if (shrunk == null) {
+            return;
+        }
+        link(html.open("p", "class", "strong"), "Shrunk run", shrunk.run());
+        RunFolder run = new RunFolder(Path.of(shrunk.run()));
+        if (Files.exists(ShrinkOrigin.file(run))) {
+            html.text(": " + size(ShrinkOrigin.of(run, "")) + ", down from "
+                    + size(Json.read(ShrinkOrigin.file(run), ShrinkOrigin.class)));
+        }
+        command(html.close(), shrunk.command());
+    }
 
-private static String size(ShrinkOrigin run) {
-return Figures.count(run.faults(), "fault", "faults") + " and " + Figures.count(run.operations(), "operation", "operations");
-}
+    private static String size(ShrinkOrigin run) {
+        return Figures.count(run.faults(), "fault", "faults") + " and "
+                + Figures.count(run.operations(), "operation", "operations");
+    }
 
-private static void covered(Html html, HuntRecord hunt) {
+    private static void covered(Html html, HuntRecord hunt) {
         PlainPage.table(section(html, "Covered"), true, "tested", "#rounds", "#conclusive", "#ok");
         tallies(html, "workload", hunt.workloads());
         tallies(html, "style", hunt.styles());

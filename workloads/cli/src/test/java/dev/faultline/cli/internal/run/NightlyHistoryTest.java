@@ -142,7 +142,7 @@ class NightlyHistoryTest {
         String index = Files.readString(results.resolve("index.html"));
         String row = index.substring(index.indexOf("<h3>" + test)).split("</article>", 2)[0];
         assertThat(row).contains(modes.matches("\\.+") ? "never failed" : tally);
-assertThat(row.contains(">flaky<")).as(modes).isEqualTo(modes.matches(".*[^.]\\.+[^.].*"));
+        assertThat(row.contains(">flaky<")).as(modes).isEqualTo(modes.matches(".*[^.]\\.+[^.].*"));
         assertThat(row.replaceAll("<[^>]*>|[^✓✕?]", ""))
                 .isEqualTo(modes.replace('.', '✓').replace('r', '?').replaceAll("[lu]", "✕"));
 
