@@ -3,15 +3,14 @@ package dev.faultline.harness.image;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the processes of a node's application container by the container that they belong to, not by name. The main
- * process is the one that the container runtime started, whose parent is not visible from the node.
+ * Finds the processes of a node's application container by the container that they belong to, not by name. Those
+ * that the container runtime started, which are process 1 and exec commands, have no visible parent.
  */
 final class GuestProcesses {
     private GuestProcesses() {}
@@ -23,11 +22,10 @@ final class GuestProcesses {
      *     process is gone
      */
     static Optional<Process> first(Node node) {
-        // Processes that the runtime starts later, such as health checks, have no visible parent either.
         return stats(node).stream()
-                .filter(stat -> stat.parent() == 0)
                 .map(Processes.Stat::process)
-                .min(Comparator.comparingLong(Process::startTicks).thenComparingLong(Process::pid));
+                .filter(process -> process.pid() == 1)
+                .findFirst();
     }
 
     /** The container's other processes, except for exec commands, which are transient and not part of the system. */

@@ -11,6 +11,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.GuestCheck;
 import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.Action;
@@ -157,7 +158,13 @@ final class ImageSystem
         }
         hosts.put(node, guests);
         GroupSettings group = layout.of(node.name());
-        guests.start(node, group.guest().apply(node), new Guests.Terms(group.data(), settings.processOne()));
+        guests.start(node, group.guest().apply(node), terms(group));
+    }
+
+    /** Process 1 is immune to a command such as {@code pkill -9 server}, so actions that may stop it need an init. */
+    private Guests.Terms terms(GroupSettings group) {
+        boolean maySignal = actions().stream().anyMatch(action -> !action.isMaintenance() || action.stopsNode());
+        return new Guests.Terms(group.data(), settings.processOne() || !maySignal);
     }
 
     @Override
@@ -243,12 +250,10 @@ final class ImageSystem
         if (hosts.get(node) instanceof ManagedProcesses managed) {
             return managed.process(node);
         }
-        if (!settings.processOne()) {
-            return GuestProcesses.first(node);
+        if (hosts.get(node) instanceof ProcessNamespaces namespaces) {
+            namespaces.awaitStart(node);
         }
-        return Optional.ofNullable(hosts.get(node))
-                .flatMap(guests -> guests.running(node))
-                .map(running -> new Process(running.pid(), running.since().hashCode()));
+        return GuestProcesses.first(node);
     }
 
     @Override
@@ -387,8 +392,7 @@ final class ImageSystem
 
     Shell.Result runBeforeStart(Node node, Cluster cluster, Duration timeout, List<String> command) {
         GroupSettings group = layout.of(node.name());
-        Guests.Terms terms = new Guests.Terms(group.data(), settings.processOne());
-        return Guests.of(cluster).runBeforeStart(node, group.guest().apply(node), terms, timeout, command);
+        return Guests.of(cluster).runBeforeStart(node, group.guest().apply(node), terms(group), timeout, command);
     }
 
     /** Restored files already hold what the set-up would create. */

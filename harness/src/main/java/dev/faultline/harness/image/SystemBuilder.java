@@ -73,16 +73,9 @@ final class SystemBuilder {
     }
 
     private List<Class<?>> capabilities(Layout layout) {
-        List<Class<?>> capabilities = new ArrayList<>(List.of(KeepsLog.class));
-        if (!processOne) {
-            capabilities.addAll(List.of(Killable.class, Stoppable.class, Pausable.class, HasClock.class));
-        }
+        List<Class<?>> capabilities = new ArrayList<>(
+                List.of(KeepsLog.class, Killable.class, Stoppable.class, Pausable.class, HasClock.class));
         if (layout.all().stream().anyMatch(group -> group.data().isPresent())) {
-            if (processOne) {
-                throw new IllegalArgumentException(
-                        "data: " + layout.common().name()
-                                + " runs as process 1, so Faultline cannot mount a fault-injecting disk for its data: leave data out");
-            }
             capabilities.add(HasDisk.class);
         }
         if (layout.all().stream().anyMatch(group -> group.leader().isPresent())) {

@@ -200,8 +200,8 @@ public final class Systems {
     }
 
     /**
-     * For an image that must run as process 1, such as one built on s6-overlay. The node cannot see its processes then,
-     * so only network faults are possible.
+     * Keeps an image, such as one built on s6-overlay, as process 1 although the system declares actions that are faults
+     * or stop a node. Without such actions, it is process 1 anyway.
      */
     public Systems processOne() {
         wholeSystem().processOne = true;

@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault;
 
+import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -181,6 +183,13 @@ public final class StagedCluster implements Cluster, RestartPolicies {
                     HasLeader,
                     ChangesMembership,
                     Upgradable {
+        @Override
+        public Set<Capability> needs() {
+            return hosts.values().stream().anyMatch(host -> host.portOwner != 0)
+                    ? Set.of(Capability.CONTAINER_IMAGES)
+                    : PaperSystem.super.needs();
+        }
+
         @Override
         public Ports ports() {
             return Ports.client(2181).peer(2888, 3888);

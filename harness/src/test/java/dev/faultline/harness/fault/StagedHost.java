@@ -76,6 +76,12 @@ public final class StagedHost implements Shell {
     /** The id of that process: another id is another process. */
     public String child = "9";
 
+    /** The process that listens on its client port; 0 if none is visible. */
+    public long portOwner;
+
+    /** Whether its workers, which are daemons, have a skewed clock. */
+    public boolean workersSkewed;
+
     /** Whether all was made durable since its process was started. */
     public boolean settled;
 
@@ -167,7 +173,13 @@ public final class StagedHost implements Shell {
         if (command.get(0).equals("sh") && command.get(2).contains("find . -type f")) {
             return disk.files();
         }
+        if (command.get(0).equals("ss") && portOwner != 0) {
+            return new Result(0, "LISTEN 0 5 *:2181 *:* users:((\"server\",pid=" + portOwner + ",fd=3))", "");
+        }
         if (command.get(0).equals("faultline-clock")) {
+            if (workers.containsKey(Long.valueOf(command.get(2)))) {
+                return new Result(0, workerClock(command), "");
+            }
             if (command.get(2).equals(child) && childEnds) {
                 return new Result(4, "", "faultline-clock: no process " + child);
             }
@@ -192,6 +204,17 @@ public final class StagedHost implements Shell {
         if (!limitsDoNothing && !(lifted && limitsStay)) {
             group.limit(cores, bytes);
         }
+    }
+
+    private String workerClock(List<String> command) {
+        return switch (command.get(1)) {
+            case "family" -> "";
+            case "read" -> workersSkewed ? clock(command) : "0\t0\t0\t9000";
+            default -> {
+                workersSkewed = !command.get(1).equals("reset");
+                yield Long.toString(clockBase);
+            }
+        };
     }
 
     private String clock(List<String> command) {

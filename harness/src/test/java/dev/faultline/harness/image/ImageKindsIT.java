@@ -12,8 +12,10 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.docker.Containerized;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.ImageBuild;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Await;
@@ -66,7 +68,7 @@ class ImageKindsIT {
         try (Cluster cluster = started(system)) {
             Node node = cluster.node("n1");
             assertThat(system.ready(node)).isFalse();
-            String root = "/proc/" + system.process(node).orElseThrow().pid() + "/root/tmp/";
+            String root = ProcessNamespaces.PROC + "1/root/tmp/";
             node.shell().exec("touch", root + "well").orThrow();
             assertThat(system.ready(node)).isTrue();
             assertThat(node.shell().exec("cat", root + "asked").orThrow()).isEqualTo("asked\nasked");
@@ -85,17 +87,15 @@ class ImageKindsIT {
     }
 
     @Test
-    void an_image_that_insists_on_being_process_1_is_and_has_faults_of_its_network_only() throws IOException {
+    void an_image_that_insists_on_being_process_1_is_despite_an_action_and_has_all_faults() throws IOException {
         Systems first = image("""
             ENTRYPOINT ["sh", "-c", "test $$ = 1 && exec etcd --data-dir=/tmp/e --listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=http://n1:2379"]
             """).ports(Ports.client(2379).peer(2380)).processOne();
-        SystemUnderTest system = first.build();
+        SystemUnderTest system = first.data("/tmp/e")
+                .action(Action.fault("nothing", Action.Step.inNode("true")))
+                .build();
         assertThat(Faults.namesOn(system))
-                .contains("partition", "slow", "loss", "connection")
-                .doesNotContain("clock", "disk", "kill", "pause");
-        assertThatThrownBy(() -> first.data("/tmp/e").build())
-                .hasMessage(
-                        "data: it runs as process 1, so Faultline cannot mount a fault-injecting disk for its data: leave data out");
+                .contains("partition", "slow", "loss", "connection", "clock", "disk", "kill", "pause");
         try (Cluster cluster = started(system)) {
             assertThat(until(() -> system.ready(cluster.node("n1")))).isTrue();
         }

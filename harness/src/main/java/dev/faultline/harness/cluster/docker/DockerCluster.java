@@ -11,6 +11,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.internal.ContainerData;
 import dev.faultline.harness.cluster.internal.NumberedSpares;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.cluster.internal.RestartPolicies;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
@@ -37,7 +38,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A cluster of containers. Node containers are never stopped or restarted, as they would lose their firewall rules. */
-final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPolicies, ContainerData {
+final class DockerCluster
+        implements Cluster, Guests, NumberedSpares, RestartPolicies, ContainerData, ProcessNamespaces {
     private static final int SSH_PORT = 22;
     /** A node is up in a fraction of a second; on a machine under load it may take longer. */
     private static final Duration BOOT_PATIENCE = Timeouts.seconds(30);
@@ -163,6 +165,26 @@ final class DockerCluster implements Cluster, Guests, NumberedSpares, RestartPol
     @Override
     public Optional<GuestCheck> check(Node node) {
         return guests.check(node);
+    }
+
+    @Override
+    public Optional<String> checkFailure(Node node) {
+        return guests.claimCheck(node) ? Guests.super.checkFailure(node) : Optional.empty();
+    }
+
+    @Override
+    public boolean hasNamespace(Node node) {
+        return guests.on(node.name()).isPresent();
+    }
+
+    @Override
+    public void awaitStart(Node node) {
+        guests.awaitStart(node);
+    }
+
+    @Override
+    public Optional<Duration> gracePeriod(Node node) {
+        return guests.gracePeriod(node);
     }
 
     @Override

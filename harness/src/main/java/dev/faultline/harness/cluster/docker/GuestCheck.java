@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ public record GuestCheck(List<String> command, Duration timeout, Duration starts
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int RETRIES = 3;
     private static final Duration START_MAX = Duration.ofDays(1);
+    private static final Pattern KILLS_CONTAINER = Pattern.compile("\\bkill (?!-0 |-s 0 )([-\\w]+ )*-?1\\b");
 
     /** Docker does not count the time that it needs to start the command against the timeout. */
     private static final Duration TO_LAUNCH = Duration.ofSeconds(1);
@@ -40,11 +42,29 @@ public record GuestCheck(List<String> command, Duration timeout, Duration starts
 
     /** Reads the check of a container that is about to be created, and turns Docker's own runs of it off. */
     static Optional<GuestCheck> takenFrom(CreateContainerCmd guest, ContainerConfig image) {
-        Optional<GuestCheck> check = of(Stream.of(guest.getHealthcheck(), image.getHealthcheck())
-                .filter(Objects::nonNull)
-                .toList());
+        Optional<GuestCheck> check = of(layers(guest, image));
         guest.withHealthcheck(new HealthCheck().withTest(List.of("NONE")));
         return check;
+    }
+
+    /**
+     * The least time between two runs of the check. One such as {@code curl ... || kill 1} keeps its interval, because more
+     * runs would stop a container that Docker leaves alone.
+     */
+    static Duration leastInterval(CreateContainerCmd guest, ContainerConfig image) {
+        List<HealthCheck> layers = layers(guest, image);
+        return of(layers)
+                .filter(check -> KILLS_CONTAINER
+                        .matcher(String.join(" ", check.command()))
+                        .find())
+                .map(check -> Duration.ofNanos(setting(layers, HealthCheck::getInterval, INTERVAL_NANOS)))
+                .orElse(Duration.ZERO);
+    }
+
+    private static List<HealthCheck> layers(CreateContainerCmd guest, ContainerConfig image) {
+        return Stream.of(guest.getHealthcheck(), image.getHealthcheck())
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** @param layers the first one that has a setting wins */

@@ -2,6 +2,7 @@ package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerConfig;
@@ -27,14 +28,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Manages the application containers (guests) of a cluster. Each joins the namespaces of its node's container. */
+/** Manages the application containers (guests) of a cluster. Each joins the network of its node's container. */
 final class GuestContainers {
     private static final Duration TO_END = Timeouts.seconds(10);
     private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final DockerClient client;
     private final Clock clock;
@@ -53,20 +57,26 @@ final class GuestContainers {
     /**
      * An application container.
      *
+     * @param helper the container of its {@link ProcessHelper}
      * @param data its data directory, if one is declared
      * @param disk its fault-injecting disk, if it has one
      * @param filled whether the image's initial data has been copied to that disk
      * @param started whether it has been started before
      * @param check its health check, if it has one
+     * @param checksApart the least time from a start or a check to the next check
+     * @param checkedAt the time of that start or check
      * @param policy the declared restart policy, which is withheld from Docker
      */
     private record Made(
             String id,
+            String helper,
             Optional<String> data,
             Optional<GuestDisk> disk,
             AtomicBoolean filled,
             AtomicBoolean started,
             Optional<GuestCheck> check,
+            Duration checksApart,
+            AtomicLong checkedAt,
             Optional<RestartPolicy> policy) {}
 
     GuestContainers(
@@ -93,9 +103,13 @@ final class GuestContainers {
         try {
             Made container = made.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
             // Docker notices an exit slightly later than the node, and does not start the container until then.
-            Await.until(clock, TO_END, PACE, () -> !isRunning(container.id()));
-            client.startContainerCmd(container.id()).exec();
-            Optional.ofNullable(followed.get(node.name())).ifPresent(log -> log.restarted(container.id()));
+            Await.until(clock, TO_END, PACE, () -> !isRunning(container.id()) && !isRunning(container.helper()));
+            synchronized (container) {
+                client.startContainerCmd(container.id()).exec();
+                container.checkedAt().set(clock.nanos());
+                Optional.ofNullable(followed.get(node.name())).ifPresent(log -> log.restarted(container.id()));
+                startHelper(node, container);
+            }
             container.disk().ifPresent(disk -> put(disk, node, container));
             if (!container.started().getAndSet(true)) {
                 ContainerCommand.postStart(client, container.id(), node.toString(), guest.postStart());
@@ -105,6 +119,29 @@ final class GuestContainers {
             }
         } catch (DockerException e) {
             throw new ProviderException(guest.image() + " does not start on " + node + ": " + EngineWords.of(e), e);
+        }
+    }
+
+    /** The application may exit at any moment. That is no failure of the helper, and callers report it with its log. */
+    private void startHelper(Node node, Made container) {
+        String failure = "it does not answer";
+        try {
+            client.startContainerCmd(container.helper()).exec();
+        } catch (DockerException e) {
+            failure = EngineWords.of(e);
+        }
+        if (!Await.until(clock, TO_END, PACE, () -> ProcessHelper.attach(node) || !isRunning(container.id()))) {
+            throw new ProviderException(
+                    "the helper for the processes on " + node + " does not start: " + failure, null);
+        }
+    }
+
+    void awaitStart(Node node) {
+        Made container = made.get(node.name());
+        if (container != null) {
+            synchronized (container) {
+                // A start holds this lock.
+            }
         }
     }
 
@@ -122,7 +159,9 @@ final class GuestContainers {
 
     /** Returns the containers of all guests. The next start on each node makes a new one. */
     List<String> forgetAll() {
-        List<String> ids = made.values().stream().map(Made::id).toList();
+        List<String> ids = made.values().stream()
+                .flatMap(each -> Stream.of(each.helper(), each.id()))
+                .toList();
         made.clear();
         return ids;
     }
@@ -162,11 +201,33 @@ final class GuestContainers {
         return Optional.ofNullable(made.get(node.name())).flatMap(Made::check);
     }
 
-    /** The client library has no accessor for the stop signal, so this reads the raw response. */
-    String stopSignal(Node node) {
+    /** Returns whether the health check may run now, and notes that it does. */
+    boolean claimCheck(Node node) {
+        Made container = made.get(node.name());
+        if (container == null || container.checksApart().isZero()) {
+            return true;
+        }
+        long last = container.checkedAt().get();
+        return clock.nanos() - last >= container.checksApart().toNanos()
+                && container.checkedAt().compareAndSet(last, clock.nanos());
+    }
+
+    /** Reads a setting for which the client library has no accessor. */
+    private Optional<Object> rawSetting(Node node, String name) {
         return on(node.name())
                 .map(id -> client.inspectContainerCmd(id).exec().getRawValues().get("Config"))
-                .map(config -> config instanceof Map<?, ?> settings ? settings.get("StopSignal") : null)
+                .map(config -> config instanceof Map<?, ?> settings ? settings.get(name) : null);
+    }
+
+    Optional<Duration> gracePeriod(Node node) {
+        return rawSetting(node, "StopTimeout")
+                .map(seconds -> Duration.ofSeconds(((Number) seconds).longValue()))
+                .or(() -> on(node.name()).map(id -> DEFAULT_GRACE_PERIOD))
+                .filter(period -> !period.isNegative());
+    }
+
+    String stopSignal(Node node) {
+        return rawSetting(node, "StopSignal")
                 .map(signal -> signal.toString().replaceFirst("^SIG", ""))
                 .filter(signal -> !signal.isEmpty())
                 .orElse("TERM");
@@ -222,8 +283,9 @@ final class GuestContainers {
         CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
         guest.configure(command, node, cluster);
         Clashes.refuse(guest.image(), shipped, command);
-        Optional<GuestDisk> disk = terms.processOne() ? Optional.empty() : GuestDisk.under(terms.data(), node);
+        Optional<GuestDisk> disk = GuestDisk.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));
+        Duration checksApart = GuestCheck.leastInterval(command, shipped);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
         String host = "container:" + containerOf.apply(node.name());
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
@@ -234,20 +296,23 @@ final class GuestContainers {
         Optional<RestartPolicy> policy = Optional.ofNullable(config.getRestartPolicy())
                 .filter(declared -> !List.of("", "no").contains(declared.getName()));
         config.withNetworkMode(host).withRestartPolicy(RestartPolicy.noRestart());
-        if (!terms.processOne()) {
-            config.withPidMode(host);
+        if (!terms.processOne() && config.getInit() == null) {
+            config.withInit(true);
         }
         // Where Podman gives the node a user namespace, the guest can join the node's other namespaces only from inside
         // it.
-        HostConfig ofNode = client.inspectContainerCmd(containerOf.apply(node.name()))
-                .exec()
-                .getHostConfig();
-        if ("private".equals(ofNode.getUsernsMode())) {
+        InspectContainerResponse ofNode =
+                client.inspectContainerCmd(containerOf.apply(node.name())).exec();
+        if ("private".equals(ofNode.getHostConfig().getUsernsMode())) {
             config.withUsernsMode(host);
         }
         command.withHostConfig(config);
         String id = maker.apply(containerOf.apply(node.name()) + "-guest", command);
         guest.fill(client, id);
+        String helper = maker.apply(
+                containerOf.apply(node.name()) + "-helper",
+                ProcessHelper.configure(client.createContainerCmd(ofNode.getImageId()), id, config));
+        ProcessHelper.installClient(node);
         node.shell()
                 .exec(
                         "sh",
@@ -257,6 +322,16 @@ final class GuestContainers {
                         id,
                         terms.data().orElse(""))
                 .orThrow();
-        return new Made(id, terms.data(), disk, new AtomicBoolean(), new AtomicBoolean(), check, policy);
+        return new Made(
+                id,
+                helper,
+                terms.data(),
+                disk,
+                new AtomicBoolean(),
+                new AtomicBoolean(),
+                check,
+                checksApart,
+                new AtomicLong(),
+                policy);
     }
 }

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -77,12 +78,14 @@ record GuestDisk(String folder) {
                 .orThrow();
     }
 
-    /** The process that waits at the gate; empty when there is none, or not yet. */
+    /** The directory of the process that waits at the gate, relative to {@code /proc}; empty if there is none yet. */
     static Optional<String> gate(Node node) {
-        return Optional.of(node.shell()
-                        .script("looking for the application container", "pgrep -xo faultline-gate || true")
-                        .orThrow()
-                        .strip())
-                .filter(pid -> !pid.isEmpty());
+        String script = "grep -lsx faultline-gate " + ProcessNamespaces.PROC + "[0-9]*/comm || true";
+        return node.shell()
+                .script("looking for the application container", script)
+                .orThrow()
+                .lines()
+                .findFirst()
+                .map(file -> ".." + file.replace("/comm", ""));
     }
 }

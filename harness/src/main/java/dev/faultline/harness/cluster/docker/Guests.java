@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * A cluster whose nodes run unmodified images. Each node has one application container, called its guest. The guest
- * shares the node's address, and the node sees its processes and controls its network. Auxiliary containers that belong
+ * shares the node's address, and the node controls its processes and its network. Auxiliary containers that belong
  * to no node are called neighbours.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
@@ -73,7 +73,7 @@ public interface Guests {
      *
      * @param data the data directory in the image. If the node has a disk at {@link #DISK}, that disk gets the
      *     directory's initial content and is mounted there before the program starts
-     * @param processOne whether the guest must run as process 1, in which case the node cannot see its processes
+     * @param processOne false to run the guest under the engine's init, unless its own settings decide that
      */
     record Terms(Optional<String> data, boolean processOne) {
         static final Terms PLAIN = new Terms(Optional.empty(), false);

@@ -9,6 +9,9 @@ import java.util.List;
 final class NodeRights {
     private static final Device FUSE = Device.parse("/dev/fuse:/dev/fuse:rwm");
 
+    /** Otherwise AppArmor and SELinux block mounts, and access to the processes of another container. */
+    static final List<String> UNCONFINED = List.of("apparmor=unconfined", "label=disable");
+
     private NodeRights() {}
 
     /** @param disks whether it may mount file systems of its own */
@@ -16,14 +19,10 @@ final class NodeRights {
         HostConfig config = HostConfig.newHostConfig()
                 .withNetworkMode(network)
                 .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE)
-                // Otherwise AppArmor blocks signals to application containers that have their own profile.
-                .withSecurityOpts(List.of("apparmor=unconfined"))
+                .withSecurityOpts(UNCONFINED)
                 .withInit(true);
         if (disks) {
-            config.withDevices(FUSE)
-                    .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE, Capability.SYS_ADMIN)
-                    // Otherwise AppArmor and SELinux block mounts despite these capabilities.
-                    .withSecurityOpts(List.of("apparmor=unconfined", "label=disable"));
+            config.withDevices(FUSE).withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE, Capability.SYS_ADMIN);
         }
         return config;
     }

@@ -33,17 +33,11 @@ final class Removal {
 
     /**
      * Removes the containers in parallel, then the networks and the volumes, and returns the failures. Podman refuses
-     * to remove a container while others share its network, so failed containers are retried once the others are gone.
+     * to remove a container while others share its namespaces, so it may take three rounds: helpers, applications, nodes.
      */
     static List<String> remove(
             DockerClient client, List<Resource> containers, List<Resource> networks, List<Resource> volumes) {
-        List<Resource> refused =
-                AllAtOnce.map(
-                                containers,
-                                container -> failure(client, container).map(why -> container))
-                        .stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<Resource> refused = refused(client, refused(client, containers));
         List<Optional<String>> fromContainers = AllAtOnce.map(refused, container -> failure(client, container));
         List<Optional<String>> fromNetworks = networks.stream()
                 .map(network -> failure(
@@ -57,6 +51,12 @@ final class Removal {
                 .toList();
         return Stream.of(fromContainers, fromNetworks, fromVolumes)
                 .flatMap(List::stream)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static List<Resource> refused(DockerClient client, List<Resource> containers) {
+        return AllAtOnce.map(containers, container -> failure(client, container).map(why -> container)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

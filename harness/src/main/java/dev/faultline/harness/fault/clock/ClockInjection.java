@@ -8,11 +8,13 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.clock.NodeClock.Reading;
+import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An active clock skew, proved by reading the time inside the processes. A target must see the host's time before and
- * after the fault, and the requested skew during it. The other nodes must see the host's time. Child processes are
- * skewed and measured with their parent.
+ * after the fault, and the requested skew during it. The other nodes must see the host's time. All of the system's
+ * processes on a target are skewed and measured, and the owner of the service's port must be among them.
  *
  * <p>The skew is lost when a process exits. Its successor is skewed again, but the gap leaves the fault unproved. No
  * fault that could stop the process may therefore overlap this one.
@@ -42,15 +44,16 @@ final class ClockInjection implements Injection {
     private final SkewClock fault;
     private final SortedMap<String, Process> victims = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> before = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, Long> bases = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, List<Long>> bases = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> first = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> last = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> bystanders = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> after = new ConcurrentSkipListMap<>();
     private final SortedMap<String, List<Reading>> levels = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, List<NodeClock>> startedBefore = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, SystemClocks> startedBefore = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Family> families = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Duration> gaps = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, String> bypasses = new ConcurrentSkipListMap<>();
     private final long from;
     private long to;
 
@@ -69,13 +72,13 @@ final class ClockInjection implements Injection {
                         "cannot skew a clock: no " + field.system().name() + " runs on " + name));
         victims.put(name, victim);
         before.put(name, clock(name, victim).read());
-        startedBefore.put(name, clock(name, victim).family());
+        startedBefore.put(name, clocks(name, victim));
     }
 
     private void move(String name) {
-        NodeClock clock = clock(name, requireNonNull(victims.get(name)));
-        bases.put(name, clock.move(fault.skew()));
-        first.put(name, clock.read());
+        SystemClocks clocks = requireNonNull(startedBefore.get(name));
+        bases.put(name, clocks.move(fault.skew()));
+        first.put(name, clocks.main().read());
     }
 
     @Override
@@ -98,17 +101,30 @@ final class ClockInjection implements Injection {
         if (!victims.containsKey(name)) {
             bystanders.put(name, clock.read());
         } else {
-            moveAgainIfReplaced(name, now, clock);
+            moveAgainIfReplaced(name, now);
             last.put(name, clock.read());
             seeAllLevels(name, clock);
-            families.put(name, Family.of(clock, startedBefore.getOrDefault(name, List.of()), TOLERANCE));
+            observeOthers(name, now);
+        }
+    }
+
+    private void observeOthers(String name, Process main) {
+        PortOwners owners = PortOwners.on(field, field.cluster().node(name));
+        Family family = Family.of(
+                clocks(name, main).others(),
+                requireNonNull(startedBefore.get(name)).others(),
+                TOLERANCE);
+        families.put(name, family);
+        if (owners.bypassed(List.of(main.pid()))
+                && owners.bypassed(family.moved().keySet())) {
+            bypasses.put(name, owners.subject(name) + " was not skewed");
         }
     }
 
     /** The old process's exit time is unknown, so the time since the injection is an upper bound on the gap. */
-    private void moveAgainIfReplaced(String name, Process now, NodeClock clock) {
+    private void moveAgainIfReplaced(String name, Process now) {
         if (!now.equals(victims.get(name))) {
-            bases.put(name, clock.move(fault.skew()));
+            bases.put(name, clocks(name, now).move(fault.skew()));
             gaps.put(name, Duration.ofNanos(field.clock().nanos() - from));
         }
     }
@@ -137,7 +153,7 @@ final class ClockInjection implements Injection {
     }
 
     private void reset(String name, Process now) {
-        clock(name, now).reset();
+        clocks(name, now).reset();
         Reading reading = clock(name, now).read();
         if (!reading.shows(Duration.ZERO, TOLERANCE)) {
             throw new IllegalStateException(
@@ -158,8 +174,8 @@ final class ClockInjection implements Injection {
                         && allLevelsIn(levels.getOrDefault(name, List.of()))
                         && Stream.of(
                                         levels.getOrDefault(name, List.of()),
-                                        family(name).moved())
-                                .flatMap(List::stream)
+                                        family(name).moved().values())
+                                .flatMap(Collection::stream)
                                 .allMatch(reading -> asAsked(reading, name))
                         && !gaps.containsKey(name)
                         && shows(after, name, Duration.ZERO));
@@ -172,13 +188,14 @@ final class ClockInjection implements Injection {
         numbers.put("offMillisElsewhere", millis(bystanders));
         numbers.put("offMillisSeen", allMillis(levels));
         Map<String, List<Reading>> members = new TreeMap<>();
-        families.forEach((name, family) -> members.put(name, family.moved()));
+        families.forEach(
+                (name, family) -> members.put(name, List.copyOf(family.moved().values())));
         numbers.put("offMillisOfFamily", allMillis(members));
         Map<String, Object> gapMillis = new TreeMap<>();
         gaps.forEach((name, gap) -> gapMillis.put(name, Durations.millis(gap)));
         numbers.put("gapMillisAtMost", gapMillis);
         return new Evidence(
-                moved && othersNot,
+                moved && othersNot && bypasses.isEmpty(),
                 from,
                 to,
                 "the time read inside the process, compared with the host's time",
@@ -187,7 +204,7 @@ final class ClockInjection implements Injection {
     }
 
     private String summary() {
-        List<String> parts = new ArrayList<>();
+        List<String> parts = new ArrayList<>(bypasses.values());
         victims.keySet().forEach(name -> parts.add(summary(name)));
         double most = bystanders.values().stream()
                 .mapToDouble(reading -> Durations.millis(reading.off().abs()))
@@ -210,7 +227,7 @@ final class ClockInjection implements Injection {
         if (!last.containsKey(name)) {
             return "the process on " + name + " exited while its clock was skewed";
         }
-        List<Reading> family = family(name).moved();
+        List<Reading> family = List.copyOf(family(name).moved().values());
         int unmoved = family(name).unmoved();
         return "the clock of " + name + " was " + shown(first, name) + " ms off the host's time at first, "
                 + shown(last, name)
@@ -243,8 +260,9 @@ final class ClockInjection implements Injection {
 
     /** Whether the reading shows the skew that was requested for its moment. */
     private boolean asAsked(@Nullable Reading reading, String name) {
-        Long base = bases.get(name);
-        return reading != null && base != null && reading.shows(fault.skew(), base, TOLERANCE);
+        return reading != null
+                && bases.getOrDefault(name, List.of()).stream()
+                        .anyMatch(base -> reading.shows(fault.skew(), base, TOLERANCE));
     }
 
     private static boolean shows(Map<String, Reading> readings, String name, Duration off) {
@@ -254,6 +272,10 @@ final class ClockInjection implements Injection {
 
     private Optional<Process> process(String name) {
         return field.system().process(field.cluster().node(name));
+    }
+
+    private SystemClocks clocks(String name, Process main) {
+        return SystemClocks.of(field.system(), field.cluster().node(name), main);
     }
 
     private NodeClock clock(String name, Process process) {

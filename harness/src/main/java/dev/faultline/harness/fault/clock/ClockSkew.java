@@ -102,7 +102,8 @@ public final class ClockSkew implements FaultKind {
                     field.cluster().nodes(),
                     node -> field.system()
                             .process(node)
-                            .ifPresent(process -> NodeClock.of(node, process).reset()));
+                            .ifPresent(process -> SystemClocks.of(field.system(), node, process)
+                                    .reset()));
         }
         return List.of();
     }

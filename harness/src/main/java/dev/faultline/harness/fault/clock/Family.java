@@ -2,36 +2,36 @@ package dev.faultline.harness.fault.clock;
 
 import dev.faultline.harness.fault.clock.NodeClock.Reading;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * The clock readings of a skewed process's descendants. A program that starts after the injection sees the host's time,
- * such as the {@code df} with which a server monitors its disk. That is a gap in the fault only if a skewed descendant
- * has exited, because the new process may then be a server that replaces it.
+ * The clock readings of the system's other processes on a node. A program that starts after the injection sees the
+ * host's time, such as the {@code df} with which a server monitors its disk. That is a gap in the fault only if a skewed
+ * process has exited, because the new process may then be a server that replaces it.
  *
- * @param moved the readings of the descendants that must see the skew
- * @param unmoved the number of descendants that started later and see the host's time
+ * @param moved the readings of the processes that must see the skew, by their IDs
+ * @param unmoved the number of processes that started later and see the host's time
  */
-record Family(List<Reading> moved, int unmoved) {
-    static final Family NONE = new Family(List.of(), 0);
+record Family(Map<Long, Reading> moved, int unmoved) {
+    static final Family NONE = new Family(Map.of(), 0);
 
     /**
-     * @param atFirst the descendants at the time of the injection
+     * @param members the current processes
+     * @param atFirst those at the time of the injection
      */
-    static Family of(NodeClock head, List<NodeClock> atFirst, Duration tolerance) {
-        List<Reading> old = new ArrayList<>();
-        List<Reading> young = new ArrayList<>();
-        for (NodeClock member : head.family()) {
-            Optional<Reading> reading = member.readIfAlive();
-            reading.ifPresent((atFirst.contains(member) ? old : young)::add);
+    static Family of(Set<NodeClock> members, Set<NodeClock> atFirst, Duration tolerance) {
+        Map<Long, Reading> moved = new LinkedHashMap<>();
+        Map<Long, Reading> young = new LinkedHashMap<>();
+        for (NodeClock member : members) {
+            member.readIfAlive()
+                    .ifPresent(reading -> (atFirst.contains(member) ? moved : young).put(member.pid(), reading));
         }
-        boolean replaced = old.size() < atFirst.size();
-        List<Reading> moved = new ArrayList<>(old);
-        young.stream()
-                .filter(reading -> replaced || !reading.shows(Duration.ZERO, tolerance))
-                .forEach(moved::add);
-        return new Family(moved, old.size() + young.size() - moved.size());
+        int alive = moved.size() + young.size();
+        boolean replaced = moved.size() < atFirst.size();
+        young.values().removeIf(reading -> !replaced && reading.shows(Duration.ZERO, tolerance));
+        moved.putAll(young);
+        return new Family(moved, alive - moved.size());
     }
 }

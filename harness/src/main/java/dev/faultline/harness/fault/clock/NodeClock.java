@@ -55,20 +55,25 @@ record NodeClock(Node node, long pid) {
      * the skew begins.
      */
     long move(Skew skew) {
+        return moveIfAlive(skew)
+                .orElseThrow(() -> new IllegalStateException(
+                        "cannot skew a clock: process " + pid + " on " + node + " has exited"));
+    }
+
+    Optional<Long> moveIfAlive(Skew skew) {
         List<String> words = skew.command();
-        return Long.parseLong(
-                run(words.get(0), words.subList(1, words.size())).orThrow().strip());
+        return runIfAlive(words.get(0), words.subList(1, words.size())).map(Long::valueOf);
     }
 
     /** Resets the clock of the process and its descendants to the host's time. */
-    void reset() {
-        run("reset", List.of()).orThrow();
+    void resetIfAlive() {
+        runIfAlive("reset", List.of());
     }
 
     /** The clocks of the process's descendants. */
     List<NodeClock> family() {
-        return run("family", List.of())
-                .orThrow()
+        return runIfAlive("family", List.of())
+                .orElse("")
                 .lines()
                 .map(line -> new NodeClock(node, Long.parseLong(line.strip())))
                 .toList();
@@ -76,8 +81,7 @@ record NodeClock(Node node, long pid) {
 
     /** As {@link #read}, once; empty when the process has ended. */
     Optional<Reading> readIfAlive() {
-        Shell.Result result = run("read", List.of());
-        return result.exit() == NO_PROCESS ? Optional.empty() : Optional.of(Reading.parse(result.orThrow()));
+        return runIfAlive("read", List.of()).map(Reading::parse);
     }
 
     /** Reads the time inside the process. If a busy machine makes a reading imprecise, it returns the best of a few. */
@@ -92,6 +96,11 @@ record NodeClock(Node node, long pid) {
 
     private Reading look() {
         return Reading.parse(run("read", List.of()).orThrow());
+    }
+
+    private Optional<String> runIfAlive(String command, List<String> arguments) {
+        Shell.Result result = run(command, arguments);
+        return result.exit() == NO_PROCESS ? Optional.empty() : Optional.of(result.orThrow());
     }
 
     private Shell.Result run(String command, List<String> arguments) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 
-/** Skews the wall clock of the system's process until the heal. Other processes keep the host's time. */
+/** Skews the wall clock of the system's processes until the heal. Other processes keep the host's time. */
 public record SkewClock(SortedSet<String> targets, Skew skew) implements Fault {
     public SkewClock {
         targets = Fault.frozen(targets);

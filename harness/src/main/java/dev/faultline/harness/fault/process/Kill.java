@@ -40,6 +40,6 @@ public record Kill(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return new KillInjection(field, targets, node -> "-KILL");
+        return new KillInjection(field, targets, /* graceful= */ false);
     }
 }

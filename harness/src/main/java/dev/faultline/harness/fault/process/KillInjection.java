@@ -3,10 +3,13 @@ package dev.faultline.harness.fault.process;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.system.SystemUnderTest.Process;
+import dev.faultline.harness.system.internal.ManagedProcesses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
 /**
@@ -26,24 +30,27 @@ final class KillInjection implements Injection {
     private final Map<String, Process> victims = new TreeMap<>();
     private final Map<String, Process> successors = new TreeMap<>();
     private final List<String> survivors = new ArrayList<>();
+    private final Map<String, String> forced = new ConcurrentSkipListMap<>();
     private final long from;
     private long to;
     private Duration startup = Duration.ZERO;
 
-    /**
-     * @param signal returns a node's signal as an argument of {@code kill}, such as {@code -9}
-     */
-    KillInjection(Field field, SortedSet<String> targets, Function<Node, String> signal) {
+    KillInjection(Field field, SortedSet<String> targets, boolean graceful) {
         this.field = field;
         this.nodes = targets.stream().map(field.cluster()::node).toList();
         Revival revival = new Revival(field);
         victims.putAll(onEach(node -> process(node)
                 .orElseThrow(() -> new IllegalStateException(
                         "nothing to kill: no " + field.system().name() + " runs on " + node))));
-        field.cluster()
-                .each(
-                        nodes,
-                        node -> revival.signal(node, requireNonNull(victims.get(node.name())), signal.apply(node)));
+        field.cluster().each(nodes, node -> {
+            Process victim = requireNonNull(victims.get(node.name()));
+            if (graceful) {
+                revival.shutDown(node, victim)
+                        .ifPresent(grace -> forced.put(node.name(), Revival.killedAfter(node, grace)));
+            } else {
+                revival.signal(node, victim, "-KILL");
+            }
+        });
         noteSurvivors(node -> !revival.gone(node));
         this.from = field.clock().nanos();
     }
@@ -68,8 +75,17 @@ final class KillInjection implements Injection {
 
     @Override
     public void observe() {
-        noteSurvivors(node -> process(node).isPresent());
+        noteSurvivors(node -> process(node).isPresent() || stillListens(node));
         to = field.clock().nanos();
+    }
+
+    /**
+     * A container's processes end together, but on a host the server may run outside its unit, as with {@code docker run}.
+     * Process 1 keeps the socket of a service that systemd activates.
+     */
+    private boolean stillListens(Node node) {
+        return !(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof ProcessNamespaces)
+                && PortOwners.on(field, node).pids().stream().anyMatch(pid -> pid != 1);
     }
 
     @Override
@@ -85,7 +101,7 @@ final class KillInjection implements Injection {
                 .allMatch(
                         e -> successors.containsKey(e.getKey()) && !e.getValue().equals(successors.get(e.getKey())));
         Map<String, Object> numbers = new TreeMap<>();
-        List<String> parts = new ArrayList<>();
+        List<String> parts = new ArrayList<>(forced.values());
         victims.forEach((name, victim) -> {
             Process successor = successors.get(name);
             String next = successor == null ? "-" : Long.toString(successor.pid());

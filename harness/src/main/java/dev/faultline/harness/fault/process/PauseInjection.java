@@ -27,6 +27,7 @@ final class PauseInjection implements Injection {
     private final Map<String, Threads> first = new TreeMap<>();
     private final Map<String, Threads> last = new TreeMap<>();
     private final Map<String, Threads> after = new TreeMap<>();
+    private final List<String> bypasses = new ArrayList<>();
     private final long from;
     private long to;
 
@@ -55,6 +56,7 @@ final class PauseInjection implements Injection {
     public void observe() {
         victims.forEach((name, victim) -> {
             victim.findOthers();
+            victim.bypass().ifPresent(bypasses::add);
             last.put(name, victim.threads());
         });
         to = field.clock().nanos();
@@ -77,9 +79,9 @@ final class PauseInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        boolean proved = victims.keySet().stream().allMatch(this::proved);
+        boolean proved = bypasses.isEmpty() && victims.keySet().stream().allMatch(this::proved);
         Map<String, Object> numbers = new TreeMap<>();
-        List<String> parts = new ArrayList<>();
+        List<String> parts = new ArrayList<>(bypasses);
         victims.forEach((name, victim) -> {
             Threads at = first.getOrDefault(name, new Threads(0, 0, 0));
             Threads until = last.getOrDefault(name, new Threads(0, 0, 0));

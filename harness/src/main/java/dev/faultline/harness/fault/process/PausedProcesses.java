@@ -2,10 +2,13 @@ package dev.faultline.harness.fault.process;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.system.internal.ManagedProcesses;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -38,6 +41,14 @@ final class PausedProcesses {
                         pausable.others(node, first).stream().map(Process::pid).toList());
     }
 
+    /** Says which server is not among these processes; empty if none is known. */
+    Optional<String> bypass() {
+        PortOwners owners = PortOwners.on(field, node);
+        return owners.bypassed(others) && owners.bypassed(Set.of(first.pid()))
+                ? Optional.of(owners.subject(node.name()) + " was not paused")
+                : Optional.empty();
+    }
+
     void stopFirst() {
         signal("-STOP", first.pid()).orThrow();
     }
@@ -68,10 +79,9 @@ final class PausedProcesses {
         String files = others.stream()
                 .map(pid -> " /proc/" + pid + "/task/*/stat")
                 .collect(Collectors.joining("", "/proc/" + first.pid() + "/task/*/stat", ""));
+        String script = "cat " + files + " 2>/dev/null | sed 's/^.*) //' | awk '{print $1, $12, $13}'";
         return Threads.parse(node.shell()
-                .script(
-                        "reading the states of threads",
-                        "cat " + files + " 2>/dev/null | sed 's/^.*) //' | awk '{print $1, $12, $13}'")
+                .script("reading the states of threads", ProcessNamespaces.adapt(field.cluster(), node, script))
                 .orThrow());
     }
 

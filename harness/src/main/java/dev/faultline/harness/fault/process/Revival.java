@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.system.HasDisk;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -55,14 +57,32 @@ public final class Revival {
         }
     }
 
-    /** Sends a process its signal for a graceful shutdown. */
+    /** As {@link #shutDown}, without a result. */
     public void end(Node node, Process process) {
-        signal(node, process, ending(field, node));
+        shutDown(node, process);
     }
 
-    /** The argument of {@code kill} that shuts down the node's process gracefully. */
-    static String ending(Field field, Node node) {
-        return "-" + (field.system() instanceof Stoppable stoppable ? stoppable.stopSignal(node) : "TERM");
+    /**
+     * Sends a process its signal for a graceful shutdown. As with {@code docker stop}, an application container that
+     * outlasts its grace period then gets SIGKILL.
+     *
+     * @return that period if it ran out
+     */
+    public Optional<Duration> shutDown(Node node, Process process) {
+        signal(node, process, "-" + (field.system() instanceof Stoppable system ? system.stopSignal(node) : "TERM"));
+        Optional<Duration> grace = field.cluster() instanceof ProcessNamespaces containers
+                ? containers.gracePeriod(node)
+                : Optional.empty();
+        boolean killed = grace.isPresent()
+                && !Await.until(field.clock(), grace.get(), PACE, () -> !runs(node))
+                && ManagedProcesses.signal(field.cluster(), node, process.pid(), "-KILL")
+                        .ok();
+        return killed ? grace : Optional.empty();
+    }
+
+    /** The words of a proof for a shutdown that outlasted its grace period. */
+    static String killedAfter(Node node, Duration grace) {
+        return node + " did not shut down within its grace period of " + Excerpts.seconds(grace) + " and got SIGKILL";
     }
 
     /** Kills a system that has stopped using its disk after an error, and says whether it had. */

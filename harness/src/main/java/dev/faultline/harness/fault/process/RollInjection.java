@@ -34,7 +34,7 @@ final class RollInjection implements Injection {
 
     private void restart(Node node) {
         Process victim = revival.victim(node);
-        revival.end(node, victim);
+        revival.shutDown(node, victim).ifPresent(grace -> parts.add(Revival.killedAfter(node, grace)));
         boolean gone = revival.gone(node);
         long down = field.clock().nanos();
         boolean othersRun = field.cluster().nodes().stream()

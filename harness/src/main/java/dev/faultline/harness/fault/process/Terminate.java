@@ -45,6 +45,6 @@ public record Terminate(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return new KillInjection(field, targets, node -> Revival.ending(field, node));
+        return new KillInjection(field, targets, /* graceful= */ true);
     }
 }

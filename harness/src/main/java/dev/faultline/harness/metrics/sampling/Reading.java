@@ -36,12 +36,12 @@ record Reading(long nanos, long process, Map<NodeMetric, Double> gauges, Map<Nod
         put(counters, NodeMetric.CPU_USER, cpu(read, "user"));
         put(counters, NodeMetric.CPU_SYSTEM, cpu(read, "system"));
         put(gauges, NodeMetric.MEMORY, first(read.number("memory.current"), read.number("memory.usage_in_bytes")));
-        put(gauges, NodeMetric.RSS, scaled(read.field("/proc/" + process + "/status", "VmRSS"), 1024));
+        put(gauges, NodeMetric.RSS, scaled(read.field("status", "VmRSS"), 1024));
         put(gauges, NodeMetric.DATA, scaled(read.number("du"), 1024));
         put(gauges, NodeMetric.DISK_FREE, read.product("df"));
         put(gauges, NodeMetric.HOST_LOAD, read.number("/proc/loadavg"));
-        put(counters, NodeMetric.PROCESS_READ, read.field("/proc/" + process + "/io", "read_bytes"));
-        put(counters, NodeMetric.PROCESS_WRITTEN, read.field("/proc/" + process + "/io", "write_bytes"));
+        put(counters, NodeMetric.PROCESS_READ, read.field("io", "read_bytes"));
+        put(counters, NodeMetric.PROCESS_WRITTEN, read.field("io", "write_bytes"));
         put(counters, NodeMetric.NODE_READ, blocks(read, "rbytes", "Read"));
         put(counters, NodeMetric.NODE_WRITTEN, blocks(read, "wbytes", "Write"));
         put(counters, NodeMetric.RECEIVED, read.interfaces(0));

@@ -32,12 +32,13 @@ final class SampleScript {
 
     /** Each command has its own timeout, so a hung file system affects only its own metrics. */
     static String of(int samples, long process) {
-        String files = String.join(" ", FILES) + " /proc/" + process + "/status /proc/" + process + "/io";
+        String files = String.join(" ", FILES) + " $main/status $main/io";
         return """
             export LC_ALL=C
             i=0
             while group=$(faultline-guest group 2>/dev/null || echo /sys/fs/cgroup)
                   data=$(faultline-guest data 2>/dev/null || echo /var/lib/faultline)
+                  main=$(faultline-inside main 2>/dev/null || echo /proc/%d)
                   [ $i -lt %d ] && [ ! -e %s ]; do
               printf '%s'; faultline-probe now || exit
               timeout 2 head -v -n 64 -- %s 2>/dev/null
@@ -46,7 +47,7 @@ final class SampleScript {
               i=$((i + 1))
               sleep 1
             done
-            """.formatted(samples, OVER, CLOCK, files);
+            """.formatted(process, samples, OVER, CLOCK, files);
     }
 
     /** Parses the script's output. A truncated reading keeps the values that arrived. */

@@ -194,6 +194,26 @@ class ClockInjectionTest {
     }
 
     @Test
+    void a_daemon_is_skewed_measured_and_reset() {
+        cluster.host("n2").workers.put(7L, false);
+        cluster.host("n2").portOwner = 7;
+        assertThat(evidence(MINUTE).proved()).isTrue();
+        assertThat(cluster.host("n2").workersSkewed).isFalse();
+    }
+
+    @Test
+    void a_server_that_starts_meanwhile_with_the_hosts_time_is_not_proved() {
+        Injection injection = move(MINUTE);
+        cluster.host("n2").childKeepsTime = true;
+        cluster.host("n2").portOwner = 9;
+        injection.observe();
+        injection.heal();
+        assertThat(injection.evidence().proved()).isFalse();
+        assertThat(injection.evidence().summary())
+                .startsWith("process 9, which owns the service's port on n2, was not skewed");
+    }
+
+    @Test
     void where_nothing_runs_there_is_no_clock_to_move() {
         cluster.host("n2").crash();
         assertThatThrownBy(() -> move(MINUTE)).hasMessage("cannot skew a clock: no staged runs on n2");

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KillInjectionTest {
     private final StagedCluster cluster = new StagedCluster(3);
@@ -104,5 +106,15 @@ class KillInjectionTest {
         assertThat(cluster.host("n1").process())
                 .as("nobody is killed before all victims are known")
                 .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"77, false", "1, true"})
+    void only_systemd_may_keep_listening_on_the_port_of_a_killed_service(long owner, boolean proved) {
+        cluster.host("n2").portOwner = owner;
+        Injection injection = new Kill(new TreeSet<>(List.of("n2"))).inject(cluster.field);
+        injection.observe();
+        injection.heal();
+        assertThat(injection.evidence().proved()).isEqualTo(proved);
     }
 }

@@ -16,6 +16,7 @@ public final class Program {
     static final List<String> KEYS = List.of(
             "command",
             "entrypoint",
+            "init",
             "user",
             "working_dir",
             "stop_signal",
@@ -40,6 +41,8 @@ public final class Program {
         });
         service.get("command", Program::arguments)
                 .ifPresent(words -> traits.add((command, host, cluster) -> command.withCmd(words)));
+        service.get("init", Setting::yes)
+                .ifPresent(init -> traits.add((command, host, cluster) -> host.withInit(init)));
         service.get("user", Setting::text)
                 .ifPresent(user -> traits.add((command, host, cluster) -> command.withUser(user)));
         service.get("working_dir", Setting::text)

@@ -40,13 +40,12 @@ final class ServiceKeys {
             Map.entry("use_api_socket", STRANGE));
 
     /**
-     * Keys that are read elsewhere or ignored. For example, the harness collects logs itself, and nodes reap orphans.
+     * Keys that are read elsewhere or ignored. For example, the harness collects logs itself.
      */
     private static final List<String> OURS = List.of(
             "image",
             "build",
             "logging",
-            "init",
             "scale",
             "extends",
             "profiles",

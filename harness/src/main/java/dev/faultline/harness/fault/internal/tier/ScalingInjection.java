@@ -75,9 +75,12 @@ final class ScalingInjection implements Injection {
     /** Returns whether the replica shut down by itself. Otherwise it is killed. */
     private static boolean shutDown(Field field, Node node) {
         Revival revival = new Revival(field);
-        field.system().process(node).ifPresent(process -> revival.end(node, process));
+        boolean killed = field.system()
+                .process(node)
+                .flatMap(process -> revival.shutDown(node, process))
+                .isPresent();
         if (revival.gone(node)) {
-            return true;
+            return !killed;
         }
         field.system().process(node).ifPresent(process -> revival.signal(node, process, "-KILL"));
         revival.gone(node);

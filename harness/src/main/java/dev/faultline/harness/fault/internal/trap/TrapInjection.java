@@ -1,6 +1,7 @@
 package dev.faultline.harness.fault.internal.trap;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -64,6 +65,7 @@ final class TrapInjection implements Injection {
         List<SystemUnderTest.Process> others = field.system() instanceof Pausable system
                         && !(system instanceof KillsAllProcesses)
                         && !(field.cluster() instanceof ManagedProcesses)
+                        && !ProcessNamespaces.isUsedOn(field.cluster(), node)
                 ? system.others(node, victim)
                 : List.of();
         revival.signal(node, victim, "-KILL");

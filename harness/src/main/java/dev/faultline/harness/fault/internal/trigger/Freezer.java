@@ -1,8 +1,10 @@
 package dev.faultline.harness.fault.internal.trigger;
 
+import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Stops the system's processes on one node with a single round trip. Opening an SSH channel and looking up a process take tens of
- * milliseconds each, so a shell stays open, uses only its built-in commands, and the process is looked up in advance.
+ * milliseconds each, so a shell stays open, starts as few programs as it can, and the process is looked up in advance.
  */
 final class Freezer implements AutoCloseable {
     /**
@@ -51,10 +53,11 @@ final class Freezer implements AutoCloseable {
     private final Shell.Session shell;
     private volatile Optional<Process> known = Optional.empty();
 
-    Freezer(SystemUnderTest system, Node node) {
+    Freezer(SystemUnderTest system, Cluster cluster, Node node) {
         this.system = system;
         this.node = node;
-        this.shell = node.shell().open(List.of("sh", "-c", SCRIPT), answers::add);
+        this.shell =
+                node.shell().open(List.of("sh", "-c", ProcessNamespaces.adapt(cluster, node, SCRIPT)), answers::add);
     }
 
     /** Looks the process up again if the known one is gone. */

@@ -29,7 +29,7 @@ final class ShellControl implements NodeControl, AutoCloseable {
             return; // the freezer's signals do not reach process 1 of a container
         }
         field.cluster().each(field.cluster().nodes(), node -> {
-            Freezer freezer = new Freezer(field.system(), node);
+            Freezer freezer = new Freezer(field.system(), field.cluster(), node);
             freezers.put(node.name(), freezer);
             timers.repeat(REFRESH, freezer::refresh);
         });

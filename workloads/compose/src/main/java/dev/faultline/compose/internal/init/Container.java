@@ -13,19 +13,20 @@ import java.util.List;
 record Container(String commandLine, List<String> written) {
     /** Columns 5 and 6 of mountinfo are the directory and its options, and the type follows the hyphen. */
     private static final String WRITTEN = """
-            awk '$5 != "/" && $6 ~ /^rw/ && !/ - (tmpfs|proc|sysfs|devpts|mqueue|cgroup2?) / {print $5}' "/proc/$1/mountinfo" |
+            main=$(faultline-inside main)
+            awk '$5 != "/" && $6 ~ /^rw/ && !/ - (tmpfs|proc|sysfs|devpts|mqueue|cgroup2?) / {print $5}' "$main/mountinfo" |
             while read -r mount; do
-                find "/proc/$1/root$mount/" -xdev -type f -newer "$2" -print -quit 2>/dev/null | grep -q . && echo "$mount"
+                find "$main/root$mount/" -xdev -type f -newer "$1" -print -quit 2>/dev/null | grep -q . && echo "$mount"
             done | sort -u
             """;
 
-    static Container on(Node node, long pid) {
+    static Container on(Node node) {
         String written = node.shell()
-                .exec("sh", "-c", WRITTEN, "looking for written files", String.valueOf(pid), Guests.ID)
+                .exec("sh", "-c", WRITTEN, "looking for written files", Guests.ID)
                 .orThrow();
         return new Container(
                 node.shell()
-                        .exec("ps", "-ww", "-o", "args=", String.valueOf(pid))
+                        .script("reading the command line", "xargs -0 < $(faultline-inside main)/cmdline")
                         .out(),
                 written.lines()
                         .filter(mount -> !Guests.SHARED.startsWith(mount) && Tier.mayHoldData(mount))

@@ -200,11 +200,10 @@ public final class Observer {
     private void inspect(Field field) {
         seen.traffic.sample(field.cluster());
         for (Node node : field.cluster().nodes()) {
-            long pid = field.system()
-                    .process(node)
-                    .orElseThrow(() -> new IllegalStateException(Traffic.service(node) + " has exited"))
-                    .pid();
-            seen.containers.put(Traffic.service(node), Container.on(node, pid));
+            if (field.system().process(node).isEmpty()) {
+                throw new IllegalStateException(Traffic.service(node) + " has exited");
+            }
+            seen.containers.put(Traffic.service(node), Container.on(node));
         }
     }
 

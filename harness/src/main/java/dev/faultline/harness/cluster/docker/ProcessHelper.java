@@ -1,0 +1,52 @@
+package dev.faultline.harness.cluster.docker;
+
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.internal.Resources;
+
+/**
+ * The container that lets a node read, signal and trace the processes of its application container. Docker cannot nest
+ * PID namespaces, so the helper joins that of the application, and ends whenever its process 1 does. The application
+ * needs no privilege for this. {@code inside.pl} has both ends of the connection.
+ */
+final class ProcessHelper {
+    private static final String PROGRAM = Resources.text(ProcessHelper.class, "inside.pl");
+
+    /** The path has this directory first, so its programs replace those of the node image. */
+    private static final String INSTALL = """
+            cd /usr/local/sbin
+            printf %s "$1" > faultline-inside
+            sed "s,/proc/,$2,g" ../bin/faultline-guest > faultline-guest
+            chmod 755 faultline-inside faultline-guest
+            for name in kill pkill faultline-clock; do ln -sf faultline-inside $name; done
+            """;
+
+    private ProcessHelper() {}
+
+    /** The program is not on the command line, where an entry point that looks for a running server could match it. */
+    static CreateContainerCmd configure(CreateContainerCmd ofNodeImage, String guest, HostConfig ofGuest) {
+        return ofNodeImage
+                .withEnv("PROGRAM=" + PROGRAM)
+                .withEntrypoint("perl", "-e", "eval delete $ENV{PROGRAM}; die $@", "serve")
+                .withHostConfig(HostConfig.newHostConfig()
+                        .withPidMode("container:" + guest)
+                        .withNetworkMode(ofGuest.getNetworkMode())
+                        .withUsernsMode(ofGuest.getUsernsMode())
+                        .withCapAdd(Capability.SYS_PTRACE)
+                        .withSecurityOpts(NodeRights.UNCONFINED));
+    }
+
+    static void installClient(Node node) {
+        node.shell()
+                .exec("sh", "-ec", INSTALL, "installing the process tools", PROGRAM, ProcessNamespaces.PROC)
+                .orThrow();
+    }
+
+    /** Makes the processes visible to the node, and returns false if the helper does not answer. */
+    static boolean attach(Node node) {
+        return node.shell().exec(ProcessNamespaces.INSIDE, "attach").ok();
+    }
+}

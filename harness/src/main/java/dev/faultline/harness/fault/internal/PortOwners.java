@@ -1,0 +1,49 @@
+package dev.faultline.harness.fault.internal;
+
+import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.system.internal.ManagedProcesses;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The processes that listen on a node's client ports. A fault that reached none of them has missed the server. One is
+ * enough, because a supervisor such as systemd may hold the socket too. If none is visible, no bypass was observed.
+ */
+public record PortOwners(List<Long> pids) {
+    private static final Pattern PID = Pattern.compile(",pid=(\\d+),");
+
+    /** Looks only at users' services. A product's client port may belong to a gateway that faults spare on purpose. */
+    public static PortOwners on(Field field, Node node) {
+        boolean service = field.cluster() instanceof ManagedProcesses
+                || field.system().needs().contains(Capability.CONTAINER_IMAGES);
+        String filter = node.portsOr(field.system().ports()).client().stream()
+                .map(port -> "sport = :" + port)
+                .collect(Collectors.joining(" or "));
+        String sockets = filter.isEmpty() || !service
+                ? ""
+                : ProcessNamespaces.exec(field.cluster(), node, "ss", "-Hltnp", filter)
+                        .out();
+        return new PortOwners(PID.matcher(sockets)
+                .results()
+                .map(pid -> Long.valueOf(pid.group(1)))
+                .distinct()
+                .sorted()
+                .toList());
+    }
+
+    /** Whether the server bypassed a fault that reached these processes. */
+    public boolean bypassed(Collection<Long> reached) {
+        return !pids.isEmpty() && Collections.disjoint(pids, reached);
+    }
+
+    /** The subject of a sentence about a bypass. */
+    public String subject(String node) {
+        return "process " + pids.get(0) + ", which owns the service's port on " + node + ",";
+    }
+}
