@@ -308,7 +308,8 @@ class HostScriptIT {
     @Test
     void members_who_know_each_other_by_ipv6_are_named_and_ipv6_is_closed_to_all_others() throws Exception {
         // Docker 28 turns IPv6 off on eth0 if its network has none.
-        assertThat(on("ip -6 addr add fd00::1/64 dev lo nodad")).isEmpty();
+        on("ip link add name six type veth peer name far && ip link set six up && ip link set far up");
+        assertThat(on("ip -6 addr add fd00::1/64 dev six nodad")).isEmpty();
         on("pkill -x database; until ! pidof database writer; do sleep 0.1; done");
         docker("exec", "-d", NAME, "perl", "-e", """
             use Socket qw(:all);

@@ -3,7 +3,8 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.run.internal.results.ResultRecorder;
-import java.nio.file.Files;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.TestRecord;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class LookAlikeImagesIT {
     private static final Path STACKS = Path.of("src/test/resources/look-alikes");
 
     @TempDir
-    Path folder;
+    Path results;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -53,35 +54,16 @@ class LookAlikeImagesIT {
         Harness run = validRun(STACKS.resolve("loopback-first.yaml"), "--time-limit 3 --faults none");
 
         assertThat(run.verdict().sentence()).containsPattern("^(\\d+) of \\1 operations succeeded");
-    }
-
-    @Test
-    void an_image_changes_only_with_its_layers_or_its_configuration() throws Exception {
-        String first = recordedImage("LABEL built=monday");
-
-        assertThat(recordedImage("LABEL built=tuesday")).isEqualTo(first);
-        assertThat(recordedImage("STOPSIGNAL SIGINT")).isNotEqualTo(first);
-        assertThat(recordedImage("COPY compose.yaml /")).isNotEqualTo(first);
-    }
-
-    private String recordedImage(String instruction) throws Exception {
-        Path project = Files.createDirectories(folder.resolve("look-alike-rebuilt"));
-        Files.writeString(project.resolve("Dockerfile"), "FROM " + Containers.imageWithEtcd() + "\n" + instruction);
-        Path file = Files.writeString(project.resolve("compose.yaml"), """
-            services:
-              db:
-                build: .
-                entrypoint: etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://db:2379
-            x-faultline: {client: 'etcd://{host}:{port}', port: 2379}
-            """);
-        return ResultRecorder.images(
-                        validRun(file, "--time-limit 2 --faults none").folder())
-                .get("db");
+        assertThat(Json.read(run.folder().test(), TestRecord.class)
+                        .environment()
+                        .get("content.n1"))
+                .as("the history of tests identifies the image by its content")
+                .startsWith("sha256:" + ResultRecorder.images(run.folder()).get("store"));
     }
 
     private Harness validRun(Path file, String options) throws Exception {
         Harness run = Harness.start(
-                Files.createTempDirectory(folder, "results"),
+                results,
                 Map.of("BASE", Containers.baseImage()),
                 ("run --workload set --rate 10 --seed 1 --system " + file + " " + options).split(" "));
         assertThat(run.exitCode()).as(run.output()).isZero();
