@@ -95,8 +95,8 @@ class DocumentedExamplesTest {
     @Test
     void the_methods_that_have_to_be_written_are_those_that_it_names() {
         assertThat(Manual.text(Path.of(PAGES, "junit.md")))
-                .contains("must implement four methods", "- `ports` ", "- `start` ", "- `ready` ", "- `process` ")
-                .contains("must implement two methods, `operations` and `checker`.");
+                .contains("implement `ports`, `start`, `ready` and `process` of `SystemUnderTest`")
+                .contains("Only `operations` and `checker` are required.");
         assertThat(needed(SystemUnderTest.class)).containsExactlyInAnyOrder("ports", "start", "ready", "process");
         assertThat(needed(Workload.class)).containsExactlyInAnyOrder("operations", "checker");
     }

@@ -49,19 +49,6 @@ class StoredByReleaseTest {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
         assertThat(runs).hasSize(stored);
         for (RunFolder run : runs) {
-            if (run.path().getParent().endsWith("containers-set")) {
-                // The system of ChaosContainers exists only in its test, so no release can analyze the run.
-                assertThat(Terminal.run("report", run.path().toString()).code()).isZero();
-                assertThat(run.report())
-                        .content()
-                        .contains("VALID")
-                        .doesNotContain("could not be read", "could not be drawn");
-                String reason = Json.read(run.verdict(), VerdictRecord.class).sentence();
-                if (reason.contains("acknowledged elements were lost") || reason.startsWith("not serializable")) {
-                    assertThat(run.report()).content().containsAnyOf("\"look\":\"CROSS\"", "\"cards\":");
-                }
-                continue;
-            }
             VerdictRecord then = Json.read(run.verdict(), VerdictRecord.class);
             Terminal.Ended ended = Terminal.run("analyze", run.path().toString());
             VerdictRecord now = Json.read(run.verdict(), VerdictRecord.class);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.client.Sets;
@@ -21,6 +22,7 @@ import dev.faultline.workloads.set.GrowOnlySet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -29,7 +31,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,12 +48,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.lifecycle.Startables;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Faults on containers that Testcontainers runs, with a client in this JVM. */
 @Tag("slow")
 @ExtendWith(Containers.class)
+@SuppressWarnings("try") // A fault need not be named in its block.
 class ChaosContainersIT {
     private static final String SERVER =
             "redis-server --protected-mode no --dir /tmp --appendonly yes --appendfsync always";
@@ -78,7 +92,10 @@ class ChaosContainersIT {
                 .node(Optional.of("redis"));
         network = Network.newNetwork();
         db = redis(CHAOS, "db").withNetwork(network).withNetworkAliases("db");
-        idle = redis(CHAOS, "idle").withNetwork(network).withNetworkAliases("idle");
+        idle = redis(CHAOS, "idle")
+                .withNetwork(network)
+                .withNetworkAliases("idle")
+                .withReuse(!TestcontainersConfiguration.getInstance().environmentSupportsReuse());
         idle.start();
         db.start();
     }
@@ -266,16 +283,24 @@ class ChaosContainersIT {
     @Test
     void what_cannot_work_is_refused_with_the_reason() throws Exception {
         Map<String, Consumer<GenericContainer<?>>> obstacles = Map.of(
-                "withReuse", container -> container.withReuse(true),
-                "network mode is none", container -> container.withNetworkMode("none"),
+                "network mode is none",
+                        container -> container.withNetworkMode("none").withExposedPorts(),
                 "needs its port 8474", container -> container.addExposedPort(8474),
                 "must be process 1",
-                        container ->
-                                container.withCreateContainerCmdModifier(command -> command.withEntrypoint("/init")));
+                        container -> container
+                                .withCopyToContainer(Transferable.of("#!/bin/sh\nexec " + SERVER, 0755), "/init")
+                                .withCreateContainerCmdModifier(command -> command.withEntrypoint("/init")
+                                        .getHostConfig()
+                                        .withReadonlyRootfs(false)));
         obstacles.forEach((reason, obstacle) -> {
-            GenericContainer<?> container = redis(new ChaosContainers(), "other");
-            obstacle.accept(container);
-            assertThatThrownBy(container::start).rootCause().hasMessageContainingAll("other cannot get faults", reason);
+            ChaosContainers chaos = new ChaosContainers();
+            try (GenericContainer<?> container =
+                    redis(chaos, "other").waitingFor(Wait.forLogMessage(".*Ready to accept.*", 1))) {
+                obstacle.accept(container);
+                container.start();
+                assertThatThrownBy(() -> chaos.inject("pause"))
+                        .hasMessageContainingAll("other cannot get faults", reason);
+            }
         });
         assertThatThrownBy(() -> new ChaosContainers().add("db", db)).hasMessageContaining("before start()");
         assertThatThrownBy(setTest(5, "disk")::run).hasMessageContaining("must be mounted before");
@@ -286,5 +311,151 @@ class ChaosContainersIT {
                 Sets.of(id -> {}, () -> Thread.currentThread().equals(inTransaction) ? List.<Long>of() : List.of(1L));
         assertThatThrownBy(brief(CHAOS.test(new GrowOnlySet(), uncommitted), 5, "kill@db")::run)
                 .hasMessageContainingAll("must be empty", "@Transactional");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kill@db                  |                                        | false | false
+            restart@db               |                                        | false | false
+            partition@db             |                                        | false | false
+            partition:one-way@db/idle|                                        | true  | true
+            slow@db                  | latencyMillis=200 direction=replies    | true  | true
+            slow:jitter@db           | jitterMillis=800 direction=requests    | true  | true
+            slow:bandwidth@db        | kilobytesPerSecond=4 direction=replies | true  | true
+            slow:slicer@db           | sliceBytes=8 direction=requests        | true  | true
+            connection:reset@db      | direction=replies afterMillis=100      | false | true
+            connection:reset@db      | afterBytes=3 direction=requests        | false | false
+            connection:reset@db      | afterBytes=1000                        | true  | true
+            connection:half-open@db  | direction=requests                     | false | false
+            connection:half-open@db  | direction=replies afterMillis=400      | false | true
+            connection:half-open@db  | lingerMillis=500                       | true  | true
+            connection:lost-reply@db |                                        | false | true
+            """)
+    void injected_faults_last_for_their_block(String word, String fields, boolean answered, boolean executed)
+            throws IOException {
+        try (var fault = CHAOS.inject(word, fields == null ? new String[0] : fields.split(" "))) {
+            assertThat(catchThrowable(() -> send("SET key value")) == null).isEqualTo(answered);
+        }
+        // The kernel may still deliver a request that a partition has held up.
+        if (!word.equals("partition@db")) {
+            assertThat(send("GET key")).isEqualTo(executed ? "value" : "");
+        }
+        assertThat(answers()).isTrue();
+    }
+
+    @Test
+    void injected_faults_can_be_nested_and_are_healed_after_an_exception() throws IOException {
+        String time = "EVAL \"return redis.call('time')[1]\" 0";
+        long before = Long.parseLong(send(time));
+        assertThatThrownBy(() -> {
+                    try (var clock = CHAOS.inject("clock@db", "amount=3600000");
+                            var kill = CHAOS.inject("kill@idle")) {
+                        assertThat(Long.parseLong(send(time))).isGreaterThanOrEqualTo(before + 3600);
+                        assertThatThrownBy(() -> CHAOS.inject("pause@db"))
+                                .hasMessageEndingWith("both need the process on db");
+                        assertThatThrownBy(setTest(5, "kill")::run).hasMessageContaining("close the fault");
+                        Thread.currentThread().interrupt();
+                        throw new IOException("from the block");
+                    }
+                })
+                .hasMessage("from the block")
+                .hasNoSuppressedExceptions();
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(Long.parseLong(send(time))).isLessThan(before + 3600);
+        assertThat(send(new InetSocketAddress(idle.getHost(), idle.getFirstMappedPort()), "PING"))
+                .isEqualTo("PONG");
+    }
+
+    @Test
+    void injected_faults_fail_the_test_without_a_proof() throws Exception {
+        var pause = CHAOS.inject("pause@db");
+        assertThat(answers()).isFalse();
+        db.execInContainer("pkill", "-CONT", "redis-server");
+
+        assertThatThrownBy(pause::close).isInstanceOf(AssertionError.class).hasMessageContaining("was not proved");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pause        | a=1               | such as pause@db
+            puase@db     | a=1               | inject: no fault "puase"
+            kill@leader  | a=1               | needs a leader
+            slow@db      | latency=5         | no such field (latencyMillis, jitterMillis, direction)
+            slow@db      | direction=up      | (both, requests, replies)
+            slow@db      | latencyMillis=-1  | must be a whole number of milliseconds
+            """)
+    void injected_faults_name_what_is_wrong_with_their_arguments(String word, String field, String message) {
+        assertThatThrownBy(() -> CHAOS.inject(word, field))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void short_forms_find_a_lost_message_and_a_broken_lock() throws Exception {
+        Chaos queue = CHAOS.queue(id -> send("RPUSH queue " + id), () -> number(send("LPOP queue")));
+        ChaosRun lost = brief(queue, 5, "connection:lost-reply@db")
+                .recoveryTime(ofSeconds(6))
+                .expect("invalid")
+                .run();
+        assertThat(lost).because("lost");
+        assertThat(lost.folder().serviceLog("application"))
+                .content()
+                .contains("dequeue threw", "ChaosContainersIT.send(");
+
+        assertThat(brief(lock(3000), 5, "pause@db").run()).isValid();
+        assertThat(brief(lock(100), 5, "pause@db").expect("invalid").run().explained())
+                .contains("held it");
+    }
+
+    private static Long number(String reply) {
+        return reply.isEmpty() ? null : Long.valueOf(reply);
+    }
+
+    private static Chaos lock(int expiryMillis) {
+        String release = "EVAL \"return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1])\" 1 ";
+        return CHAOS.lock(
+                ofSeconds(3),
+                (lock, owner) -> send("SET " + lock + " " + owner + " NX PX " + expiryMillis)
+                        .equals("OK"),
+                (lock, owner) -> send(release + lock + " " + owner));
+    }
+
+    @Test
+    void a_cluster_is_split_by_a_partition_and_its_replica_is_under_load() throws Exception {
+        ChaosContainers chaos =
+                new ChaosContainers().cluster("redis", 1, "replica", "primary").leader("redis", () -> "primary");
+        try (var replica = redis(chaos, "replica").withNetwork(network);
+                var primary = redis(chaos, "primary").withNetwork(network).withNetworkAliases("primary")) {
+            Startables.deepStart(replica, primary).join();
+            var writes = new InetSocketAddress(primary.getHost(), primary.getFirstMappedPort());
+            send(writes, "CONFIG SET repl-diskless-sync-delay 0");
+            send(new InetSocketAddress(replica.getHost(), replica.getFirstMappedPort()), "REPLICAOF primary " + PORT);
+            Chaos test = chaos.register(
+                    key -> number(send(writes, "GET " + key)),
+                    (key, value) -> send(writes, "SET " + key + " " + value));
+
+            ChaosRun run =
+                    brief(test, 9, "partition@replica", "kill@redis:follower").run();
+
+            assertThat(run.faults().faults())
+                    .anyMatch(fault -> fault.sides().size() == 2)
+                    .allMatch(fault -> !fault.majority().isEmpty());
+            assertThat(run.history().operations()).allMatch(operation -> "application".equals(operation.node()));
+        }
+    }
+
+    @Test
+    void heartbeats_are_no_load() throws Exception {
+        Set<Long> embedded = ConcurrentHashMap.newKeySet();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try (Socket pooled = new Socket(db.getHost(), db.getFirstMappedPort())) {
+            PrintStream out = new PrintStream(pooled.getOutputStream(), true, UTF_8);
+            var unused = timer.scheduleAtFixedRate(() -> out.print("PING\r\n"), 0, 700, TimeUnit.MILLISECONDS);
+
+            assertThatThrownBy(brief(CHAOS.set(embedded::add, () -> List.copyOf(embedded)), 5, "pause@db")::run)
+                    .hasMessageContainingAll("UNKNOWN", "sent nothing to db");
+        } finally {
+            timer.shutdownNow();
+        }
     }
 }

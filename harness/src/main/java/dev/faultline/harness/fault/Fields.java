@@ -127,7 +127,7 @@ public final class Fields {
                 throw complaint(
                         ((Located) value).line(),
                         within(String.valueOf(name)),
-                        "no such field (" + String.join(", ", known) + ")");
+                        "no such field (" + (known.isEmpty() ? "it has none" : String.join(", ", known)) + ")");
             }
         });
     }
@@ -421,6 +421,7 @@ public final class Fields {
     }
 
     private IllegalArgumentException complaint(int at, String where, String what) {
-        return new IllegalArgumentException(file + ":" + at + ": " + (where.isEmpty() ? "" : where + ": ") + what);
+        return new IllegalArgumentException(
+                file + (at == 0 ? "" : ":" + at) + ": " + (where.isEmpty() ? "" : where + ": ") + what);
     }
 }

@@ -9,11 +9,13 @@ import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A JSON file of faults with their times: those that a run injected, or those to inject. Its schema is the resource
@@ -75,6 +77,38 @@ public final class ScheduleFile {
             }
         }
         return lists;
+    }
+
+    /**
+     * The same fault on the same nodes, with other values for some of its fields in a schedule.
+     *
+     * @param changes strings and numbers, by the name of their field
+     * @throws IllegalArgumentException with one line that names the field and the allowed values
+     */
+    public static Fault withFields(Fault fault, FaultKind kind, List<String> nodes, Map<String, Object> changes) {
+        Path source = Path.of(fault.kind() + " " + fault.shape());
+        Map<String, Object> all = written(new Scheduled(1, fault, Duration.ZERO, Duration.ZERO));
+        Form form = Form.of(new Fields(source, "", located(all), nodes), List.of(kind));
+        new Fields(source, "", located(changes), nodes)
+                .only(form.fields().stream()
+                        .filter(name -> !List.of("targets", "links", "sides").contains(name))
+                        .toList());
+        all.putAll(changes);
+        return form.read().apply(new Fields(source, "", located(all), nodes));
+    }
+
+    /** A value as if a file had it, with the line 0. */
+    private static Located located(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return new Located(
+                    0,
+                    map.entrySet().stream()
+                            .collect(Collectors.toMap(Map.Entry::getKey, entry -> located(entry.getValue()))));
+        }
+        if (value instanceof Collection<?> items) {
+            return new Located(0, items.stream().map(ScheduleFile::located).toList());
+        }
+        return new Located(0, value instanceof Integer number ? Long.valueOf(number) : value);
     }
 
     private static Map<String, Object> written(Scheduled scheduled) {

@@ -86,7 +86,16 @@ public final class Chaos {
      */
     public static <S extends Service> Chaos test(
             SystemUnderTest system, Workload<S> workload, Application<S> application) {
-        SharedClient client = new SharedClient(system, workload, application::start);
+        return sharing(new SharedClient(system, workload, null, application::start), workload);
+    }
+
+    /** The same for an interface that is not the workload's type argument, such as {@code Locks} or {@code BrokerQueues}. */
+    public static <S extends Service> Chaos test(
+            SystemUnderTest system, Workload<?> workload, Class<S> type, Application<S> application) {
+        return sharing(new SharedClient(system, workload, type, application::start), workload);
+    }
+
+    private static Chaos sharing(SharedClient client, Workload<?> workload) {
         return new Chaos(client.system(), workload, (chaos, provider) -> {
                     try (client) {
                         return asExpected(chaos.execute(provider));
@@ -124,12 +133,12 @@ public final class Chaos {
 
     /** Operations per second, over all clients. */
     public Chaos rate(double rate) {
-        return set(Setting.RATE, Pacing.constant(rate));
+        return set(Setting.RATE, JavaNames.checked(() -> Pacing.constant(rate)));
     }
 
     /** A rate that changes: a ramp such as {@code 50..2000}, or stages such as {@code 50:10s,500:5s,50}. */
     public Chaos rate(String shape) {
-        return set(Setting.RATE, Pacing.parse(shape));
+        return set(Setting.RATE, JavaNames.checked(() -> Pacing.parse(shape)));
     }
 
     /** Sends requests on schedule, whatever the replies. {@link #concurrency} limits the requests in flight. */
@@ -211,8 +220,7 @@ public final class Chaos {
     public Chaos maxErrors(int percent) {
         return set(
                 Setting.MAX_ERRORS,
-                TestSettings.DEFAULTS
-                        .withText(Setting.MAX_ERRORS, percent + "%")
+                JavaNames.checked(() -> TestSettings.DEFAULTS.withText(Setting.MAX_ERRORS, percent + "%"))
                         .get(Setting.MAX_ERRORS));
     }
 
@@ -439,15 +447,18 @@ public final class Chaos {
     }
 
     private <T> Chaos set(Setting<T> setting, T value) {
-        settings = settings.with(setting, value);
+        settings = JavaNames.checked(() -> settings.with(setting, value));
         return this;
     }
 
     private dev.faultline.harness.run.Test resolve() {
         TestedLibrary.warnOnce();
         long chosen = Optional.ofNullable(seed)
+                .or(() -> Optional.ofNullable(Settings.SEED_OF_METHOD.get()))
                 .or(Settings::seed)
                 .orElseGet(() -> Seed.fresh().value());
-        return test.settings(Settings.withRate(settings), Path::toString).build(new Seed(chosen), Caller.again(chosen));
+        String again = Caller.again(chosen);
+        return JavaNames.checked(
+                () -> test.settings(Settings.withRate(settings), Path::toString).build(new Seed(chosen), again));
     }
 }

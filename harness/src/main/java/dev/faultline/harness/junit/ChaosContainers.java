@@ -1,5 +1,7 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.client.Workload;
@@ -10,19 +12,28 @@ import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.junit.internal.AttachedCluster;
 import dev.faultline.harness.junit.internal.AttachedSystem;
 import dev.faultline.harness.junit.internal.Attachments;
+import dev.faultline.harness.junit.internal.BlockFaults;
+import dev.faultline.harness.junit.internal.ContainerGroups;
 import dev.faultline.harness.junit.internal.LambdaLoad;
+import dev.faultline.harness.junit.internal.LambdaQueue;
 import dev.faultline.harness.junit.internal.SharedClient;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.plugin.internal.Plugins;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.HasLeader;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.utility.ResourceReaper;
 
 /**
  * Injects faults into the containers of an existing Testcontainers test, while the application runs in the test's JVM:
@@ -31,7 +42,11 @@ import org.testcontainers.containers.GenericContainer;
  * static ChaosContainers chaos = new ChaosContainers();
  * static PostgreSQLContainer db = chaos.add("db", new PostgreSQLContainer("postgres:17"));
  *
- * chaos.test(new GrowOnlySet(), Sets.of(orders::place, orders::ids)).run();
+ * chaos.set(orders::place, orders::ids).run();
+ *
+ * try (var fault = chaos.inject("pause@db")) {
+ *     assertThatThrownBy(() -> orders.place(1)).hasMessageContaining("timed out");
+ * }
  * }</pre>
  *
  * <p>The test still starts and stops its containers. They keep their ports and data during a run, and are healed after
@@ -46,13 +61,41 @@ public final class ChaosContainers {
             "; if the test has an open transaction, as with @Transactional, commit it";
 
     private final Attachments containers = new Attachments(ChaosContainers::images);
+    private final ContainerGroups groups = new ContainerGroups();
+    private @Nullable BlockFaults blockFaults;
+
+    /** Reads the value of a key, or returns null if it was never written. */
+    @FunctionalInterface
+    public interface ReadKey {
+        @Nullable
+        Number read(String key) throws Exception;
+    }
+
+    /** Stores a value under a key. */
+    @FunctionalInterface
+    public interface WriteKey {
+        void write(String key, long value) throws Exception;
+    }
+
+    /** Tries once to acquire a lock for an owner, whose name is unique, and returns whether it did. */
+    @FunctionalInterface
+    public interface Acquire {
+        boolean acquire(String lock, String owner) throws Exception;
+    }
+
+    /** Releases a lock, on the thread that acquired it. The owner's lease may have ended. */
+    @FunctionalInterface
+    public interface Release {
+        void release(String lock, String owner) throws Exception;
+    }
 
     private static Images images() {
         return ((DockerProvider) Runs.provider(Runs.source("docker"), Optional.of("keeper"), List.of())).images();
     }
 
     /**
-     * Prepares a container for faults, and returns the same object.
+     * Prepares a container for faults, and returns the same object. If it turns out that it cannot have any, it still
+     * starts, and the methods that inject faults throw the reason.
      *
      * @param name its name in reports and in targets, as in {@code kill@db}
      * @throws IllegalArgumentException if the container has already started, or the name is not allowed
@@ -60,6 +103,107 @@ public final class ChaosContainers {
     public <C extends GenericContainer<?>> C add(String name, C container) {
         containers.add(name, container);
         return container;
+    }
+
+    /**
+     * Declares that some added containers form a cluster. A plain {@code partition} then splits them, and the application
+     * must keep serving while a quorum is left.
+     *
+     * @param name its name in targets, as in {@code kill@etcd:majority}
+     * @param quorum how many connected members it needs in order to serve
+     * @param members the names of the containers, which may be added later
+     */
+    public ChaosContainers cluster(String name, int quorum, String... members) {
+        groups.declare(name, quorum, List.of(members));
+        return this;
+    }
+
+    /**
+     * Says how to find the leader of a {@link #cluster}, for targets such as {@code etcd:leader} and for failover times.
+     *
+     * @param query returns the container's name within three seconds; during faults, it may throw or return null
+     */
+    public ChaosContainers leader(String cluster, Callable<@Nullable String> query) {
+        groups.findLeaderWith(cluster, query);
+        return this;
+    }
+
+    /**
+     * Injects one fault, and returns when it is in effect. Faults can be nested, unless they need the same process or the
+     * same connections.
+     *
+     * @param fault a kind with an optional shape and a target, such as {@code pause@db} or {@code slow:bandwidth@db}
+     * @param fields its fields in a schedule, such as {@code latencyMillis=500} or {@code direction=replies}
+     * @throws IllegalArgumentException if the fault or a field is not allowed
+     * @throws AssertionError if the injection fails
+     */
+    public synchronized InjectedFault inject(String fault, String... fields) {
+        if (blockFaults == null || !blockFaults.isAnyActive()) {
+            blockFaults = new BlockFaults(containers.system(groups));
+        }
+        return new InjectedFault(blockFaults.inject(fault, List.of(fields)));
+    }
+
+    /** Starts a test that every added ID is stored exactly once. The set must be empty at first. */
+    public Chaos set(Write add, Callable<? extends Collection<? extends Number>> read) {
+        return test(workload("set"), Sets.of(add, read));
+    }
+
+    /**
+     * Starts a test that every sent message is received, in any order and perhaps repeatedly. The queue must be empty at
+     * first. A missing message is lost if nothing new arrives for the {@linkplain Chaos#recoveryTime recovery time}.
+     *
+     * @param receive takes and acknowledges one message, or returns null if there is none now
+     */
+    public Chaos queue(Write send, Callable<? extends @Nullable Number> receive) {
+        return test(workload("queue"), BrokerQueues.class, settings -> {
+            requireEmpty("queue", () -> receive.call() == null);
+            return new LambdaQueue(send, receive, settings.get(Setting.RECOVERY_TIME));
+        });
+    }
+
+    /** Starts a test that reads and writes are linearizable, so that no read is stale. No key may have a value at first. */
+    public Chaos register(ReadKey read, WriteKey write) {
+        Registers registers = new Registers() {
+            @Override
+            public @Nullable Long read(String key) throws Exception {
+                Number value = read.read(key);
+                return value == null ? null : value.longValue();
+            }
+
+            @Override
+            public void write(String key, long value) throws Exception {
+                write.write(key, value);
+            }
+
+            @Override
+            public boolean compareAndSet(String key, long expected, long value) {
+                throw new UnsupportedOperationException("for compare-and-set, pass Registers to ChaosContainers.test");
+            }
+
+            @Override
+            public void close() {}
+        };
+        return test(workload("register"), Registers.class, settings -> {
+                    requireEmpty("register", () -> read.read("0") == null);
+                    return registers;
+                })
+                .option("cas", "no");
+    }
+
+    /**
+     * Starts a test that no lock has two holders at once. For fencing tokens, pass the workload {@code Lock} to {@code test}.
+     *
+     * @param lease how long the application holds a lock that is not released
+     */
+    public Chaos lock(Duration lease, Acquire acquire, Release release) {
+        LockLoad load = new LockLoad(lease, acquire, release);
+        return repeat(load).sometimes("a held lock was refused", load::wasContended);
+    }
+
+    private static Workload<?> workload(String name) {
+        return Words.lookUp(
+                "faultline-junit", "workload", name, Plugins.byName("workload", Workload.class, each -> each.name()));
     }
 
     /**
@@ -82,50 +226,97 @@ public final class ChaosContainers {
      * @throws IllegalStateException if an added container is not running
      */
     public <S extends Service> Chaos test(Workload<S> workload, S application) {
-        AttachedSystem system = containers.system();
-        SystemUnderTest called = new SharedClient(system, workload, cluster -> application).system();
-        return new Chaos(called, workload, (chaos, provider) -> {
+        return test(workload, (Object) application);
+    }
+
+    /**
+     * The same for a workload whose type argument is not the interface that it calls, as with {@code Lock} and {@code Locks}.
+     * Where that interface speaks of a connection, the application must keep its state for each thread.
+     *
+     * @throws IllegalArgumentException with the interface that the application lacks
+     */
+    public Chaos test(Workload<?> workload, Object application) {
+        return test(workload, application.getClass(), settings -> {
+            if (application instanceof Sets set) {
+                requireEmpty("set", () -> set.read().isEmpty());
+            }
+            return (Service) application;
+        });
+    }
+
+    /** Checks the application before each run, and returns its client. */
+    private interface Preparation {
+        Service client(TestSettings settings) throws InterruptedException;
+    }
+
+    private Chaos test(Workload<?> workload, Class<?> type, Preparation preparation) {
+        if (workload.changesMembers()) {
+            throw new IllegalArgumentException("workload: " + workload.name()
+                    + " changes the members of a cluster, which only Testcontainers may do here; use Systems.of");
+        }
+        AttachedSystem system = containers.system(groups);
+        SharedClient client = new SharedClient(system, workload, type, cluster -> {
+            throw new IllegalStateException("the application has not been prepared");
+        });
+        return new Chaos(client.system(), workload, (chaos, provider) -> {
             if (provider != null) {
                 throw new IllegalArgumentException(
                         "provider: the containers belong to the test; call run() without one");
             }
-            return run(chaos, new AttachedCluster(system), application);
+            requireNoInjectedFault();
+            AttachedCluster.requireSupported(chaos.settings());
+            client.use(preparation.client(chaos.settings()));
+            return run(chaos, system);
         });
     }
 
-    private static ChaosRun run(Chaos chaos, AttachedCluster cluster, Service application) throws InterruptedException {
+    private synchronized void requireNoInjectedFault() {
+        if (blockFaults != null && blockFaults.isAnyActive()) {
+            throw new IllegalStateException("a run needs healthy containers: close the fault from inject() first");
+        }
+    }
+
+    private static ChaosRun run(Chaos chaos, AttachedSystem system) throws InterruptedException {
+        AttachedCluster cluster = new AttachedCluster(system);
         TestSettings settings = chaos.settings();
-        AttachedCluster.requireSupported(settings);
         if (settings.get(Setting.FAULTS).isEmpty() && !settings.has(Setting.SCHEDULE)) {
             chaos.faults(FAULTS.toArray(String[]::new));
         }
-        if (application instanceof Sets set) {
-            requireEmpty(set);
+        boolean wantsLeader = (!settings.isDefault(Setting.TARGETS)
+                        && settings.get(Setting.TARGETS).contains("leader"))
+                || settings.get(Setting.FAULTS).stream().anyMatch(word -> word.contains("@leader"));
+        if (wantsLeader && !(system instanceof HasLeader)) {
+            System.out.println("warning: without ChaosContainers.leader, the faults for the leader hit any container");
         }
+        system.requireLeaders(cluster, group -> true);
         chaos.lacking(kinds -> AttachedCluster.lacking(Runs.source("docker").lacking(kinds)));
-        ChaosRun run = Chaos.asExpected(chaos.execute(cluster));
-        cluster.requireHealed();
-        return run;
+        // Without Ryuk, Ctrl-C makes Testcontainers remove the containers under this lock. The verdict must come first.
+        synchronized (ResourceReaper.instance()) {
+            ChaosRun run = Chaos.asExpected(chaos.execute(cluster));
+            cluster.requireHealed();
+            return run;
+        }
     }
 
     /**
      * An element of an earlier test would count as invented, or would hide the loss of an equal one. Another thread reads
-     * the set, because the load does not see what the test's thread has deleted in an open transaction.
+     * the data, because the load does not see what the test's thread has deleted in an open transaction.
      */
-    private static void requireEmpty(Sets set) throws InterruptedException {
-        FutureTask<Integer> read = new FutureTask<>(() -> set.read().size());
+    private static void requireEmpty(String what, Callable<Boolean> isEmpty) throws InterruptedException {
+        FutureTask<Boolean> read = new FutureTask<>(isEmpty);
         Daemons.create("first-read", read).start();
         try {
-            int size = read.get(TO_READ.toSeconds(), TimeUnit.SECONDS);
-            if (size > 0) {
-                throw new IllegalStateException("the set must be empty at first, but its size is " + size
-                        + ": delete the data of earlier tests" + UNCOMMITTED);
+            if (!read.get(TO_READ.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IllegalStateException(
+                        "the " + what + " must be empty at first: delete the data of earlier tests" + UNCOMMITTED);
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the application cannot read its set before any fault: " + e.getCause(), e);
+            throw new IllegalStateException(
+                    "the application cannot read its " + what + " before any fault: " + e.getCause(), e);
         } catch (TimeoutException e) {
             throw new IllegalStateException(
-                    "the application did not read its set within " + TO_READ.toSeconds() + " s" + UNCOMMITTED, e);
+                    "the application did not read its " + what + " within " + TO_READ.toSeconds() + " s" + UNCOMMITTED,
+                    e);
         } finally {
             read.cancel(true);
         }

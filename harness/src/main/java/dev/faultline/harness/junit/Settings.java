@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads Faultline's system properties and locates the project's directories. */
 final class Settings {
+    /** The seed that {@link Seeds} gave the running method. JUnit may call a method with a timeout on a new thread. */
+    static final ThreadLocal<Long> SEED_OF_METHOD = new InheritableThreadLocal<>();
+
     private Settings() {}
 
     /**

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * A {@link ChaosTest} method with its merged annotations. Bad settings get the same messages as on the command line.
+ * A {@link ChaosTest} method with its merged annotations.
  *
  * @param type the annotated class, or a class nested in it
  */
@@ -56,19 +57,23 @@ record Suite(Class<?> type, ChaosTest annotation, Method method) {
             throw new IllegalArgumentException("faultline.matrix: no combination \"" + only.orElse("") + "\" ("
                     + String.join("; ", product.stream().map(Cell::name).toList()) + ")");
         }
-        List<Long> seeds = seeds();
+        List<Long> seeds = seeds(method, this::first);
         List<Cell> cells = chosen.stream()
                 .flatMap(settings -> seeds.stream().map(seed -> new Cell(settings, seed)))
                 .toList();
-        cells.forEach(this::resolve);
+        try {
+            cells.forEach(this::resolve);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(JavaNames.inAnnotation(String.valueOf(e.getMessage())), e);
+        }
         return cells;
     }
 
-    private List<Long> seeds() {
+    static List<Long> seeds(Method method, Supplier<Long> firstSeed) {
         Optional<Long> given = Settings.seed();
         Optional<Seeds> asked = AnnotationSupport.findAnnotation(method, Seeds.class);
         if (asked.isEmpty()) {
-            return List.of(given.orElseGet(this::first));
+            return List.of(given.orElseGet(firstSeed));
         }
         long[] listed = asked.get().values();
         int count = asked.get().value();
@@ -84,7 +89,7 @@ record Suite(Class<?> type, ChaosTest annotation, Method method) {
         if (listed.length > 0) {
             return LongStream.of(listed).boxed().toList();
         }
-        long first = first();
+        long first = firstSeed.get();
         return LongStream.range(first, first + count).boxed().toList();
     }
 

@@ -7,6 +7,7 @@ import dev.faultline.harness.store.FaultFigures.Served;
 import dev.faultline.harness.store.FaultFigures.Side;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -16,7 +17,10 @@ record PartitionSides(CallTable calls, ClientTime time, SideModel models) {
     /** Empty unless the fault is a proved partition that makes sides. */
     List<Side> of(Window fault) {
         Proof proof = fault.proof();
-        if (proof == null || !proof.proved() || fault.sides().size() < 2) {
+        if (proof == null
+                || !proof.proved()
+                || fault.sides().size() < 2
+                || calls.nodes().contains(UnknownNode.NAME)) {
             return List.of();
         }
         return fault.sides().stream().map(side -> side(fault, side, proof)).toList();

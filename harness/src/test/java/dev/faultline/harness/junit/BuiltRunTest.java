@@ -10,6 +10,7 @@ import dev.faultline.harness.store.internal.TestTrack;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs made in code, without annotations. */
@@ -43,12 +44,12 @@ class BuiltRunTest {
     void are_refused_in_one_line_when_something_is_wrong() {
         assertThatThrownBy(() -> chaos().faults("partitoin").run(Runs.provider("memory")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("--faults: no fault \"partitoin\". Did you mean partition? (clock, ")
+                .hasMessageStartingWith("faults(): no fault \"partitoin\". Did you mean partition? (clock, ")
                 .message()
                 .doesNotContain("\n");
-        assertThatThrownBy(() -> chaos().rate(-1).run(Runs.provider("memory"))).hasMessageStartingWith("--rate: ");
+        assertThatThrownBy(() -> chaos().rate(-1).run(Runs.provider("memory"))).hasMessageStartingWith("rate(): ");
         assertThatThrownBy(() -> chaos().latency(Duration.ofMillis(20)).run(Runs.provider("memory")))
-                .hasMessageStartingWith("--latency: provider memory cannot set the network latency");
+                .hasMessageStartingWith("latency(): provider memory cannot set the network latency");
         assertThat(results).isEmptyDirectory();
     }
 
@@ -68,5 +69,12 @@ class BuiltRunTest {
                         .map(failure -> results.resolve(failure.first().folder())))
                 .containsExactly(overlooked.folder().path());
         assertThat(results.resolve("index.html")).content().contains("Unexpected verdicts: 1<");
+    }
+
+    @Seeds(values = {7, 8})
+    void take_their_seed_from_the_annotation(TestInfo info) throws Exception {
+        assertThat("seed " + chaos().run(Runs.provider("memory")).seed())
+                .isEqualTo(info.getDisplayName())
+                .isIn("seed 7", "seed 8");
     }
 }

@@ -129,37 +129,37 @@ class WrongAnnotationsTest {
     @TestFactory
     Stream<DynamicTest> are_told_in_one_line() {
         return Stream.of(
-                told(UnknownFault.class, "--faults: no fault \"partitoin\". Did you mean partition?"),
-                told(NoSuchAbility.class, "--faults: no fault of memory \"kill\". (connection, loss, partition, slow)"),
+                told(UnknownFault.class, "faults(): no fault \"partitoin\". Did you mean partition?"),
+                told(NoSuchAbility.class, "faults(): no fault of memory \"kill\". (connection, loss, partition, slow)"),
                 told(
                         NotOfTheProvider.class,
-                        "--faults: no fault of provider absent \"slow\". (connection, loss, partition)"),
-                told(NotForTheSystem.class, "--provider: memory runs on memory, not on absent"),
-                told(UnknownProvider.class, "--provider: no provider \"memry\". Did you mean memory?"),
-                told(NegativeTime.class, "--time-limit: must be more than zero, not -1 s"),
-                told(NoNodes.class, "--nodes: must be 1 to 20, not 0"),
-                told(NegativeRate.class, "--rate: must be more than 0"),
-                told(UnknownOption.class, "--option: no option \"raeds\" here (reads)"),
-                told(NoValue.class, "--option: \"reads\" is not of the form name=value"),
-                told(UnknownVerdict.class, "--expect: no verdict \"invlaid\". Did you mean invalid?"),
-                told(UnknownTarget.class, "--targets: no target \"leadr\". Did you mean leader?"),
-                told(NoDuration.class, "--fault-interval: \"soon\" is not a duration"),
+                        "faults(): no fault of provider absent \"slow\". (connection, loss, partition)"),
+                told(NotForTheSystem.class, "provider(): memory runs on memory, not on absent"),
+                told(UnknownProvider.class, "provider(): no provider \"memry\". Did you mean memory?"),
+                told(NegativeTime.class, "seconds(): must be more than zero, not -1 s"),
+                told(NoNodes.class, "nodes(): must be 1 to 20, not 0"),
+                told(NegativeRate.class, "rate(): must be more than 0"),
+                told(UnknownOption.class, "options(): no option \"raeds\" here (reads)"),
+                told(NoValue.class, "options(): \"reads\" is not of the form name=value"),
+                told(UnknownVerdict.class, "expect(): no verdict \"invlaid\". Did you mean invalid?"),
+                told(UnknownTarget.class, "targets(): no target \"leadr\". Did you mean leader?"),
+                told(NoDuration.class, "faultInterval(): \"soon\" is not a duration"),
                 told(
                         NoTime.class,
-                        "--time-limit: injecting each of partition once takes 13 s, not 5; raise it, or shorten --fault-hold or --fault-interval"),
-                told(NoSchedule.class, "--schedule: "),
+                        "seconds(): injecting each of partition once takes 13 s, not 5; raise it, or shorten faultHold() or faultInterval()"),
+                told(NoSchedule.class, "schedule(): "),
                 told(
                         NoChoiceOfLatency.class,
-                        "--latency: provider memory cannot set the network latency (only a simulation can"),
+                        "latency(): provider memory cannot set the network latency (only a simulation can"),
                 told(TwoSeeds.class, "seed: give only one"),
                 told("noSeeds", "@Seeds: must be 1 to 10000 seeds, not 0"),
                 told("bothKinds", "@Seeds: give either a number of seeds or a list of seeds, not both"),
                 told("noValues", "@Matrix nodes: name at least one value"),
-                told("noNumber", "--nodes: \"five\" is not a whole number"),
-                told("noLatency", "--latency: \"far\" is not a duration"),
-                told("noChoiceOfLatency", "--latency: provider memory cannot set the network latency"),
+                told("noNumber", "nodes(): \"five\" is not a whole number"),
+                told("noLatency", "latency(): \"far\" is not a duration"),
+                told("noChoiceOfLatency", "latency(): provider memory cannot set the network latency"),
                 told("twice", "@Matrix nodes: is listed twice"),
-                told("noSuchValue", "--option reads: \"stale\" is not allowed (fresh, frozen)"));
+                told("noSuchValue", "options(\"reads\"): \"stale\" is not allowed (fresh, frozen)"));
     }
 
     @Test

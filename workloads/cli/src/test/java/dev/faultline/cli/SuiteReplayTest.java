@@ -71,7 +71,7 @@ class SuiteReplayTest {
                         .results(folder)
                         .run())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("--faults: no fault of provider sim \"pressure\". (clock, disk, kill, loss, membership,"
+                .hasMessage("faults(): no fault of provider sim \"pressure\". (clock, disk, kill, loss, membership,"
                         + " partition, partition+kill, pause, restart, slow)");
         assertThat(folder).isEmptyDirectory();
     }

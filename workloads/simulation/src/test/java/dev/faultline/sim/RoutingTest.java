@@ -49,7 +49,7 @@ class RoutingTest {
     @Test
     void aWorkloadWhoseClientsHoldStateIsRejected() {
         Chaos locks = Chaos.test(new SingleLeader(), new Lock()).option("routing", "primary");
-        assertThatThrownBy(locks.results(results)::run).hasMessageContaining("--option routing: must be pinned");
+        assertThatThrownBy(locks.results(results)::run).hasMessageContaining("option(\"routing\"): must be pinned");
     }
 
     private ChaosRun leaderKilled(String routing) throws InterruptedException {

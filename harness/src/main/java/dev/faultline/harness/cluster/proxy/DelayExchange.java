@@ -76,6 +76,14 @@ final class DelayExchange {
         }
     }
 
+    static byte[] request(long now) {
+        return ByteBuffer.allocate(3 * Long.BYTES)
+                .putLong(MARK)
+                .putLong(now)
+                .putLong(0)
+                .array();
+    }
+
     private static long pieces(DataInputStream in, int bytes) throws IOException {
         byte[] chunk = new byte[1 << 16];
         long pieces = 0;
@@ -91,12 +99,7 @@ final class DelayExchange {
 
     private void exchange(DataOutputStream out, DataInputStream in, long[] there, long[] back, int i)
             throws IOException {
-        byte[] request = ByteBuffer.allocate(3 * Long.BYTES)
-                .putLong(MARK)
-                .putLong(clock.nanos())
-                .putLong(0)
-                .array();
-        out.write(request);
+        out.write(request(clock.nanos()));
         long mark = in.readLong();
         long sent = in.readLong();
         there[i] = in.readLong();

@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,7 +66,7 @@ final class HeldByClient implements Held {
         while (true) {
             if (clock.nanos() - asked >= EVERY_MILLIS * 1_000_000L) {
                 asked = clock.nanos();
-                socket.getOutputStream().write(request(asked));
+                socket.getOutputStream().write(DelayExchange.request(asked));
             }
             try {
                 int got = in.read(buffer, have, RECORD - have);
@@ -83,14 +82,6 @@ final class HeldByClient implements Held {
                 have = 0;
             }
         }
-    }
-
-    private static byte[] request(long now) {
-        return ByteBuffer.allocate(RECORD)
-                .putLong(DelayExchange.MARK)
-                .putLong(now)
-                .putLong(0)
-                .array();
     }
 
     private synchronized void opened() {

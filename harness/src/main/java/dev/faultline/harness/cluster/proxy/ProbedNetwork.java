@@ -8,7 +8,10 @@ import dev.faultline.harness.net.Network;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.Traffic;
 import dev.faultline.harness.net.Transfer;
+import dev.faultline.harness.net.internal.ClientProxies;
+import dev.faultline.harness.net.internal.Direction;
 import dev.faultline.harness.time.Clock;
+import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -21,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Measures a network through the probe on each node: between nodes, and from this machine as a client. */
-abstract class ProbedNetwork implements Network {
+abstract class ProbedNetwork implements Network, ClientProxies.Source {
     final List<ProxiedNode> nodes = new CopyOnWriteArrayList<>();
     private final Clock clock;
     private final DelayExchange clients;
@@ -99,6 +102,11 @@ abstract class ProbedNetwork implements Network {
         } catch (IOException e) {
             throw new NetworkException(name + ": its probe does not answer a client: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public ClientProxies clientProxies(String name, Direction direction) {
+        return new ClientToxics(node(name), direction.hit(ToxicDirection.UPSTREAM, ToxicDirection.DOWNSTREAM), clock);
     }
 
     /** The probe's address for clients, which leads through the client proxy. */

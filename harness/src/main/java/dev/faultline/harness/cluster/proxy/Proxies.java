@@ -4,6 +4,7 @@ import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.NetworkException;
+import dev.faultline.harness.net.internal.ClientProxies;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.Toxic;
@@ -112,6 +113,22 @@ final class Proxies {
                 String name = impairmentName(how.word(), direction);
                 remove(toxics, name);
                 add(toxics, name, direction, how);
+            }
+            return specs;
+        });
+    }
+
+    void close(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, ClientProxies.Closing how, int amount) {
+        String name = impairmentName("close", direction);
+        talk("close", () -> {
+            for (ProxyPlan.Spec spec : specs) {
+                ToxicList toxics = client.getProxy(spec.name()).toxics();
+                switch (how) {
+                    case TRUNCATE -> toxics.limitData(name, direction, amount);
+                    case RESET -> toxics.resetPeer(name, direction, amount);
+                    case TIME_OUT -> toxics.timeout(name, direction, amount);
+                    case LINGER -> toxics.slowClose(name, direction, amount);
+                }
             }
             return specs;
         });

@@ -104,7 +104,12 @@ public final class Connection implements FaultKind {
 
     @Override
     public List<Form> forms() {
-        return List.of(form("Reset", "reset"), form("HalfOpen", "half-open"), form("LostReply", "lost-reply"));
+        return List.of(
+                TunedClientFault.extend(
+                        form("Reset", "reset"), TunedClientFault.AFTER_MILLIS, TunedClientFault.AFTER_BYTES),
+                TunedClientFault.extend(
+                        form("HalfOpen", "half-open"), TunedClientFault.AFTER_MILLIS, TunedClientFault.LINGER_MILLIS),
+                form("LostReply", "lost-reply"));
     }
 
     private static Form form(String name, String shape) {

@@ -58,6 +58,10 @@ public record Jitter(SortedSet<String> targets, SortedSet<Link> links, int jitte
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(field, reach(), () -> new JitterInjection(field, reach(), how(), jitterMillis));
+        return BypassProof.ofProxies(field, reach(), () -> inject(field, reach()));
+    }
+
+    Injection inject(Field field, Reach reach) {
+        return new JitterInjection(field, reach, how(), jitterMillis);
     }
 }

@@ -93,9 +93,11 @@ final class JitterInjection implements Injection {
         List<Delay> delays = network.clientDelays(node, EXCHANGES);
         return new Sample(
                 delays.stream()
-                        .flatMap(delay -> Stream.of(delay.there(), delay.back()))
+                        .flatMap(delay -> reach.direction().hit(delay.there(), delay.back()).stream())
                         .toList(),
-                List.of());
+                delays.stream()
+                        .flatMap(delay -> reach.direction().spared(delay.there(), delay.back()).stream())
+                        .toList());
     }
 
     private Sample sample(Link link) {

@@ -63,9 +63,10 @@ public record Narrow(SortedSet<String> targets, SortedSet<Link> links, int kilob
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(
-                field,
-                reach(),
-                () -> new TransferInjection(field, reach(), how(), new Passage.Rate(kilobytesPerSecond)));
+        return BypassProof.ofProxies(field, reach(), () -> inject(field, reach()));
+    }
+
+    Injection inject(Field field, Reach reach) {
+        return new TransferInjection(field, reach, how(), new Passage.Rate(kilobytesPerSecond));
     }
 }

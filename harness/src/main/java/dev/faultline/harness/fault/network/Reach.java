@@ -8,6 +8,8 @@ import dev.faultline.harness.net.Held;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Network;
+import dev.faultline.harness.net.internal.ClientProxies;
+import dev.faultline.harness.net.internal.Direction;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The connections that an impairment affects: those on the links, or without links those of the targets' clients. */
-record Reach(SortedSet<String> targets, SortedSet<Link> links) {
+record Reach(SortedSet<String> targets, SortedSet<Link> links, Direction direction) {
     private static final String CLIENT = "-client";
 
     Reach {
@@ -28,6 +30,10 @@ record Reach(SortedSet<String> targets, SortedSet<Link> links) {
 
     static Reach clientsOf(SortedSet<String> targets) {
         return new Reach(targets, Collections.emptySortedSet());
+    }
+
+    Reach(SortedSet<String> targets, SortedSet<Link> links) {
+        this(targets, links, Direction.BOTH);
     }
 
     boolean ofClients() {
@@ -80,7 +86,9 @@ record Reach(SortedSet<String> targets, SortedSet<Link> links) {
     }
 
     void impair(Network network, Impairment how) {
-        if (ofClients()) {
+        if (direction != Direction.BOTH) {
+            targets.forEach(node -> ClientProxies.of(network, node, direction).impair(how));
+        } else if (ofClients()) {
             network.impairClients(targets, how);
         } else {
             network.impair(links, how);

@@ -66,7 +66,10 @@ public record Slice(SortedSet<String> targets, SortedSet<Link> links, int sliceB
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(
-                field, reach(), () -> new TransferInjection(field, reach(), how(), new Passage.Pieces(sliceBytes)));
+        return BypassProof.ofProxies(field, reach(), () -> inject(field, reach()));
+    }
+
+    Injection inject(Field field, Reach reach) {
+        return new TransferInjection(field, reach, how(), new Passage.Pieces(sliceBytes));
     }
 }

@@ -139,32 +139,32 @@ public final class Slow implements FaultKind {
                                 f.links("links"),
                                 f.millis("latencyMillis", 1),
                                 f.millis("jitterMillis", 0))),
-                new Form(
+                TunedClientFault.extend(new Form(
                         "SlowClients",
                         NAME,
                         List.of("client"),
                         List.of("targets", "latencyMillis", "jitterMillis"),
                         f -> new SlowClients(
-                                f.nodes("targets"), f.millis("latencyMillis", 1), f.millis("jitterMillis", 0))),
-                new Form(
+                                f.nodes("targets"), f.millis("latencyMillis", 1), f.millis("jitterMillis", 0)))),
+                TunedClientFault.extend(new Form(
                         "Jitter",
                         NAME,
                         Reach.shapes("jitter"),
                         List.of("targets", "links", "jitterMillis"),
-                        f -> new Jitter(f.nodes("targets"), Reach.links(f), (int) f.whole("jitterMillis", 2, 10_000))),
-                new Form(
+                        f -> new Jitter(f.nodes("targets"), Reach.links(f), (int) f.whole("jitterMillis", 2, 10_000)))),
+                TunedClientFault.extend(new Form(
                         "Narrow",
                         NAME,
                         Reach.shapes("bandwidth"),
                         List.of("targets", "links", "kilobytesPerSecond"),
                         f -> new Narrow(
-                                f.nodes("targets"), Reach.links(f), (int) f.whole("kilobytesPerSecond", 1, 1000))),
-                new Form(
+                                f.nodes("targets"), Reach.links(f), (int) f.whole("kilobytesPerSecond", 1, 1000)))),
+                TunedClientFault.extend(new Form(
                         "Slice",
                         NAME,
                         Reach.shapes("slicer"),
                         List.of("targets", "links", "sliceBytes", "pauseMicros"),
                         f -> new Slice(f.nodes("targets"), Reach.links(f), (int) f.whole("sliceBytes", 8, 1024), (int)
-                                f.whole("pauseMicros", 100, 20_000))));
+                                f.whole("pauseMicros", 100, 20_000)))));
     }
 }

@@ -4,6 +4,7 @@ import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.net.internal.Direction;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +48,7 @@ public record SlowClients(SortedSet<String> targets, Duration latency, Duration 
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(field, Reach.clientsOf(targets), () -> new SlowClientsInjection(field, this));
+        return BypassProof.ofProxies(
+                field, Reach.clientsOf(targets), () -> new SlowClientsInjection(field, this, Direction.BOTH));
     }
 }

@@ -6,7 +6,10 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.net.Delay;
 import dev.faultline.harness.net.Network;
+import dev.faultline.harness.net.internal.ClientProxies;
+import dev.faultline.harness.net.internal.Direction;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,18 +20,25 @@ final class SlowClientsInjection implements Injection {
     private final Field field;
     private final Network network;
     private final SlowClients slow;
+    private final Direction direction;
     private final Map<String, Delay> before;
     private final Map<String, Delay> during;
     private final long from;
     private final Duration measuredFor;
     private long to;
 
-    SlowClientsInjection(Field field, SlowClients slow) {
+    SlowClientsInjection(Field field, SlowClients slow, Direction direction) {
+        this.direction = direction;
         this.field = field;
         this.network = field.cluster().network();
         this.slow = slow;
         this.before = measure();
-        network.slowClients(slow.targets(), slow.latency(), slow.jitter());
+        if (direction == Direction.BOTH) {
+            network.slowClients(slow.targets(), slow.latency(), slow.jitter());
+        } else {
+            slow.targets()
+                    .forEach(node -> ClientProxies.of(network, node, direction).slow(slow.latency(), slow.jitter()));
+        }
         long stood = field.clock().nanos();
         this.during = measure();
         this.from = field.clock().nanos();
@@ -42,7 +52,7 @@ final class SlowClientsInjection implements Injection {
 
     @Override
     public void observe() {
-        measure().forEach((node, delay) -> during.merge(node, delay, SlowClientsInjection::less));
+        measure().forEach((node, delay) -> during.merge(node, delay, this::less));
         to = field.clock().nanos();
     }
 
@@ -56,13 +66,17 @@ final class SlowClientsInjection implements Injection {
         Map<String, Delay> after = measure();
         Duration late = slow.latency().minus(slow.jitter()).multipliedBy(9).dividedBy(10);
         boolean proved = during.values().stream().allMatch(d -> least(d).compareTo(late) >= 0)
+                && during.values().stream()
+                        .flatMap(d -> direction.spared(d.there(), d.back()).stream())
+                        .allMatch(time -> time.compareTo(late) < 0)
                 && before.values().stream().allMatch(d -> most(d).compareTo(late) < 0)
                 && after.values().stream().allMatch(d -> most(d).compareTo(late) < 0);
         Map<String, Object> numbers = new TreeMap<>();
         numbers.put("before", numbers(before));
         numbers.put("during", numbers(during));
         numbers.put("after", numbers(after));
-        String summary = "client traffic took at least " + range(during) + " ms each way; it took " + range(before)
+        String way = direction == Direction.BOTH ? "each way" : "for " + direction.word();
+        String summary = "client traffic took at least " + range(during) + " ms " + way + "; it took " + range(before)
                 + " ms before the fault and " + range(after) + " ms after the heal";
         return new Evidence(proved, from, to, "one-way times through the client link's proxies", summary, numbers);
     }
@@ -71,21 +85,21 @@ final class SlowClientsInjection implements Injection {
         return Reach.each(field.cluster(), slow.targets(), Function.identity(), network::clientDelay);
     }
 
-    private static Delay less(Delay a, Delay b) {
+    private Delay less(Delay a, Delay b) {
         return least(a).compareTo(least(b)) <= 0 ? a : b;
     }
 
-    private static Duration least(Delay delay) {
-        return delay.there().compareTo(delay.back()) < 0 ? delay.there() : delay.back();
+    private Duration least(Delay delay) {
+        return Collections.min(direction.hit(delay.there(), delay.back()));
     }
 
     private static Duration most(Delay delay) {
         return delay.there().compareTo(delay.back()) > 0 ? delay.there() : delay.back();
     }
 
-    private static String range(Map<String, Delay> delays) {
+    private String range(Map<String, Delay> delays) {
         List<Double> all = delays.values().stream()
-                .map(SlowClientsInjection::least)
+                .map(this::least)
                 .map(Durations::millis)
                 .sorted()
                 .toList();

@@ -57,7 +57,9 @@ final class TransferInjection implements Injection {
 
     private Sample sample(String node) {
         Transfer transfer = network.clientTransfer(node, passage.bytes());
-        return new Sample(List.of(transfer.there(), transfer.back()), List.of());
+        return new Sample(
+                reach.direction().hit(transfer.there(), transfer.back()),
+                reach.direction().spared(transfer.there(), transfer.back()));
     }
 
     private Sample sample(Link link) {

@@ -29,21 +29,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Lends a test's containers to a run. Closing the cluster heals them and leaves them running. */
 public final class AttachedCluster implements Provider, Cluster, Resources, ManagedProcesses {
-    static final String NAME = "testcontainers";
+    public static final String NAME = "testcontainers";
     private static final String NO_LIMITS = "Docker cannot fully lift a limit again for the next test";
     private static final String NO_TIERS = "the application must run in a container for it";
 
     /** The reason for each built-in kind that cannot work. */
     private static final Map<String, String> REFUSED = Map.of(
-            "disk", "the data directory must be mounted before the container starts",
-            "pressure", NO_LIMITS,
-            "membership", "Testcontainers decides which containers run",
-            "scale", "Testcontainers decides which containers run",
-            "upgrade", "another image would be another container, with other ports",
-            "loss", NO_TIERS,
-            "reply", NO_TIERS,
-            "http", NO_TIERS,
-            "dns", NO_TIERS);
+            "disk",
+            "the data directory must be mounted before the container starts",
+            "pressure",
+            NO_LIMITS,
+            "membership",
+            "Testcontainers decides which containers run",
+            "scale",
+            "Testcontainers decides which containers run",
+            "upgrade",
+            "another image would be another container, with other ports",
+            "loss",
+            NO_TIERS,
+            "reply",
+            NO_TIERS + " (connection:lost-reply works here)",
+            "http",
+            NO_TIERS,
+            "dns",
+            NO_TIERS);
 
     private final AttachedSystem system;
     private @Nullable RuntimeException unhealed;
@@ -198,12 +207,16 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
         return "containers healed and left running";
     }
 
+    Field field() {
+        return new Field(this, system, Options.resolve(List.of(), Map.of()), system.clock);
+    }
+
     /** Heals even if the thread is interrupted, as by a test's timeout. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
         try {
-            Field field = new Field(this, system, Options.resolve(List.of(), Map.of()), system.clock);
+            Field field = field();
             List<String> left = Faults.restore(field);
             if (!left.isEmpty()) {
                 throw new ProviderException(String.join("; ", left), null);

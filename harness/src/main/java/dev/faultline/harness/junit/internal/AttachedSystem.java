@@ -10,8 +10,10 @@ import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.internal.StampedLine;
 import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.HasClock;
+import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.KeepsLog;
 import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.NodeRange;
@@ -19,6 +21,7 @@ import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ServesOneApplication;
+import dev.faultline.harness.time.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,14 +32,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The programs in a test's containers. Each container is a group, and the application may connect to all of them. */
-public final class AttachedSystem
+/** The programs in a test's containers. The application may connect to all of them. */
+public class AttachedSystem
         implements SystemUnderTest, Killable, Pausable, Stoppable, HasClock, KeepsLog, ServesOneApplication {
     final List<Attachment> containers;
     final ProxiedNetwork network;
     final KernelClock clock;
+    final Topology topology;
     private final Map<String, Baseline> baselines = new ConcurrentHashMap<>();
 
     /**
@@ -47,11 +52,65 @@ public final class AttachedSystem
      */
     private record Baseline(Set<String> ports, int epochSecond) {}
 
-    AttachedSystem(List<Attachment> containers, ProxiedNetwork network, KernelClock clock) {
+    AttachedSystem(List<Attachment> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
         this.containers = containers;
         this.network = network;
         this.clock = clock;
+        List<Topology.Member> members =
+                containers.stream().map(Attachment::member).toList();
+        this.topology = new Topology(members, groups.of(members), entry());
     }
+
+    /** Containers among which the test can find a leader. */
+    static final class WithLeader extends AttachedSystem implements HasLeader {
+        private final ContainerGroups groups;
+
+        WithLeader(List<Attachment> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
+            super(containers, groups, network, clock);
+            this.groups = groups;
+        }
+
+        /** A query that never works would let the faults for the leader hit any member. */
+        @Override
+        public void requireLeaders(Cluster cluster, Predicate<Topology.Group> wanted) {
+            for (Topology.Group group : topology.groups()) {
+                if (group.hasLeader()
+                        && wanted.test(group)
+                        && !Await.until(
+                                clock,
+                                Timeouts.seconds(15),
+                                leaderApart(),
+                                () -> leader(cluster, group).isPresent())) {
+                    groups.leader(group.name()); // It throws the reason.
+                }
+            }
+        }
+
+        @Override
+        public Optional<Node> leader(Cluster cluster) {
+            return topology.leadingGroup().flatMap(group -> leader(cluster, group));
+        }
+
+        @Override
+        public Optional<Node> leader(Cluster cluster, Topology.Group group) {
+            try {
+                String name = groups.leader(group.name());
+                return cluster.nodes().stream()
+                        .filter(node -> topology.nameOf(node.name()).equals(name))
+                        .findFirst();
+            } catch (IllegalArgumentException unknownDuringFaults) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public Duration leaderApart() {
+            return Duration.ofMillis(250);
+        }
+    }
+
+    /** Waits until these groups have a known leader, if the test can find it, and otherwise throws the reason. */
+    public void requireLeaders(Cluster cluster, Predicate<Topology.Group> wanted) {}
 
     Attachment on(Node node) {
         return containers.stream()
@@ -106,12 +165,7 @@ public final class AttachedSystem
 
     @Override
     public Topology topology(List<String> nodes) {
-        List<Topology.Member> members =
-                containers.stream().map(Attachment::member).toList();
-        List<Topology.Group> groups = members.stream()
-                .map(member -> new Topology.Group(member.name(), List.of(member.node()), 1, List.of(), false))
-                .toList();
-        return new Topology(members, groups, entry());
+        return topology;
     }
 
     @Override

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.InternetProtocol;
+import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
@@ -42,11 +43,13 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
     static final String LOOPBACK = "127.0.0.1";
     private static final int SSH_PORT = 22;
     private static final Duration TO_BOOT = Timeouts.seconds(30);
+    private static final Duration TO_REACH = Timeouts.seconds(2);
+    private static final String NOT_LOOPBACK = "not ( src 127.0.0.0/8 or src [::1] )";
 
     static Attachment to(GenericContainer<?> container, String node, String name, Images images) {
         InspectContainerResponse info = container.getCurrentContainerInfo();
         if (!Boolean.TRUE.equals(info.getState().getRunning())) {
-            throw new IllegalStateException(name + " cannot get faults: it has exited");
+            throw new IllegalStateException("it has exited");
         }
         Map<String, ContainerNetwork> networks = info.getNetworkSettings().getNetworks();
         // The network mode is a network's name or its ID.
@@ -57,14 +60,14 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
                 .orElse(networks.getOrDefault(mode, networks.values().iterator().next()));
         SshKey login = SshKey.fresh("faultline-client");
         SshKey host = SshKey.fresh("faultline-" + node);
-        startTools(container.getDockerClient(), info.getId(), images, login, host);
 
         String address = Objects.requireNonNull(network.getIpAddress());
         Map<Integer, Integer> published = published(info);
         // A test that runs in a container itself cannot reach the loopback ports of Docker's host.
-        Node.Way way = isThisMachine(container.getHost())
+        Node.Way way = usesLoopback(container.getHost(), address)
                 ? port -> InetSocketAddress.createUnresolved(LOOPBACK, Objects.requireNonNull(published.get(port)))
                 : port -> InetSocketAddress.createUnresolved(address, port);
+        startTools(container.getDockerClient(), info.getId(), images, login, host);
         InetSocketAddress sshd = way.to(SSH_PORT);
         SshShell shell = new SshShell(
                 name, sshd.getHostString(), sshd.getPort(), "root", login, host.publicKey(), Clock.system());
@@ -92,12 +95,15 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
                 .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
                 .withCmd("-host=0.0.0.0")
                 .withHostConfig(beside.get());
-        for (CreateContainerCmd command : List.of(tools, proxy)) {
-            docker.startContainerCmd(command.withLabels(Map.of("dev.faultline.beside", id))
-                            .exec()
-                            .getId())
-                    .exec();
-        }
+        // A command prints its environment with the key, so it must not become the name of a thread.
+        List<CreateContainerCmd> commands = List.of(tools, proxy);
+        AllAtOnce.each(
+                List.of(0, 1),
+                i -> docker.startContainerCmd(commands.get(i)
+                                .withLabels(Map.of("dev.faultline.beside", id))
+                                .exec()
+                                .getId())
+                        .exec());
     }
 
     /** The host's port for each published TCP port of the container. */
@@ -111,10 +117,18 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
         return ports;
     }
 
-    private static boolean isThisMachine(String host) {
+    /** The tools are published only on the loopback of Docker's host, because Toxiproxy's API has no authentication. */
+    private static boolean usesLoopback(String dockerHost, String container) {
         try {
-            InetAddress address = InetAddress.getByName(host);
-            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+            InetAddress host = InetAddress.getByName(dockerHost);
+            boolean local = host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+            if (!local && !InetAddress.getByName(container).isReachable((int) TO_REACH.toMillis())) {
+                throw new IllegalStateException("Testcontainers reaches it through " + dockerHost
+                        + ", which is another machine, and its own address " + container
+                        + " does not answer; run the test on Docker's host, or set TESTCONTAINERS_HOST_OVERRIDE=localhost"
+                        + " if its ports are forwarded");
+            }
+            return local;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -150,12 +164,12 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
 
     /** The published ports on which the program listens. From outside, they all seem open while it is dead. */
     Set<String> openPorts() {
-        return listening(portFilter()).collect(Collectors.toCollection(TreeSet::new));
+        return listening(portFilter() + " and " + NOT_LOOPBACK).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The ports that other containers can connect to. They need not be published, as with Kafka's inner listeners. */
     List<Integer> peerPorts() {
-        return listening("not ( src 127.0.0.0/8 or src [::1] )")
+        return listening(NOT_LOOPBACK)
                 .map(Integer::valueOf)
                 .filter(port -> !ProxiedNetwork.TAKEN.contains(port))
                 .toList();

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Images;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.internal.TestcontainersVersion;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
@@ -11,6 +12,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
@@ -20,7 +26,8 @@ public final class Attachments {
     /** The source address of a published port depends on the engine and on the host name that the client uses. */
     private static final String ANY_CLIENT = "0.0.0.0/0";
 
-    private final Supplier<Images> images;
+    private final Supplier<Images> findImages;
+    private final Map<String, Throwable> refusals = new ConcurrentHashMap<>();
     private final KernelClock clock = new KernelClock(Clock.system());
     private final Map<String, GenericContainer<?>> added = new LinkedHashMap<>();
     private final Map<String, Attachment> attached = new LinkedHashMap<>();
@@ -28,15 +35,12 @@ public final class Attachments {
 
     /** @param images finds or builds the keeper's image and that of Toxiproxy */
     public Attachments(Supplier<Images> images) {
-        this.images = images;
+        this.findImages = images;
     }
 
     /** Makes the container attach itself whenever it starts. It replaces a stopped container of the same name. */
     public synchronized void add(String name, GenericContainer<?> container) {
-        if (!name.matches("[a-zA-Z][\\w-]*") || name.matches("n\\d+|one|all|leader|minority|majority")) {
-            throw new IllegalArgumentException(
-                    "name: must be letters, digits, - and _, and not a target such as n1 or all, not \"" + name + "\"");
-        }
+        ContainerGroups.requireName(name);
         if (container.getContainerId() != null) {
             throw new IllegalArgumentException(
                     name + " cannot get faults: it has already started; add it before start()");
@@ -45,8 +49,21 @@ public final class Attachments {
         if (earlier != null && earlier.isRunning()) {
             throw new IllegalArgumentException("name: another running container is called " + name);
         }
+        // Finding the images takes about as long as Testcontainers needs to connect to Docker.
+        CompletableFuture<Images> images = CompletableFuture.supplyAsync(
+                findImages, task -> Daemons.create("faultline-images", task).start());
+        Consumer<RuntimeException> refuse =
+                e -> refusals.put(name, e instanceof CompletionException ? Objects.requireNonNull(e.getCause()) : e);
+        Runnable attach = () -> {
+            try {
+                attach(name, container, images.join());
+                refusals.remove(name);
+            } catch (RuntimeException e) {
+                refuse.accept(e);
+            }
+        };
         try {
-            new StartHooks(name, container, images, () -> attach(name, container, images.get())).install();
+            new StartHooks(name, container, images::join, attach, refuse).install();
         } catch (LinkageError e) {
             throw new IllegalStateException(TestcontainersVersion.mismatch("CreateContainerCmdModifier"), e);
         }
@@ -78,7 +95,7 @@ public final class Attachments {
             network.join(node);
         } else {
             throw new IllegalStateException(
-                    name + " cannot join while another added container is stopped; start that one first");
+                    "it cannot join while another added container is stopped; start that one first");
         }
         attached.put(name, fresh);
         List<Attachment> running =
@@ -87,9 +104,13 @@ public final class Attachments {
     }
 
     /** The containers as they run now, for one run. */
-    public synchronized AttachedSystem system() {
+    public synchronized AttachedSystem system(ContainerGroups groups) {
         List<Attachment> all = new ArrayList<>();
         for (String name : added.keySet()) {
+            Throwable refusal = refusals.get(name);
+            if (refusal != null) {
+                throw new IllegalStateException(name + " cannot get faults: " + refusal.getMessage(), refusal);
+            }
             Attachment attachment = attached.get(name);
             if (attachment == null || !attachment.isRunning()) {
                 throw new IllegalStateException(
@@ -102,6 +123,8 @@ public final class Attachments {
             throw new IllegalStateException(
                     "no container with an exposed port has been added: call add(name, container)");
         }
-        return new AttachedSystem(List.copyOf(all), network, clock);
+        return groups.haveLeader()
+                ? new AttachedSystem.WithLeader(all, groups, network, clock)
+                : new AttachedSystem(all, groups, network, clock);
     }
 }

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Write;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The workload whose clients call a lambda. Only the test's named checks say whether the data is right. */
+@NeedsClient(LambdaLoad.Client.Offered.class)
 public final class LambdaLoad implements Workload<LambdaLoad.Client>, ChecksNoData {
     private static final String CALL = "call";
 

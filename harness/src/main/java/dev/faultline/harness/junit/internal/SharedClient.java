@@ -1,9 +1,11 @@
 package dev.faultline.harness.junit.internal;
 
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ApplicationLog;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -30,6 +32,8 @@ public final class SharedClient implements AutoCloseable {
     private final Class<?> service;
     private final Class<?> offered;
     private final Opener opener;
+    private final List<Class<?>> accepted;
+    private final ApplicationLog log = new ApplicationLog();
     private volatile @Nullable Service client;
 
     /** Creates the client when the system is ready. */
@@ -37,25 +41,59 @@ public final class SharedClient implements AutoCloseable {
         Service open(Cluster cluster) throws Exception;
     }
 
-    /** @throws IllegalArgumentException if the workload does not call a client interface directly */
-    public SharedClient(SystemUnderTest system, Workload<?> workload, Opener opener) {
+    /**
+     * @param type the client's class or interface; null if only the workload's type argument says what it is
+     * @throws IllegalArgumentException if the workload cannot call such a client
+     */
+    public SharedClient(SystemUnderTest system, Workload<?> workload, @Nullable Class<?> type, Opener opener) {
         this.system = system;
         this.opener = opener;
-        this.offered = Stream.of(workload.getClass().getMethods())
+        this.accepted = acceptedBy(workload);
+        String refusal = "workload: " + workload.name();
+        if (accepted.isEmpty()) {
+            throw new IllegalArgumentException(
+                    refusal + " declares no client interface with @NeedsClient, so it cannot call an application");
+        }
+        this.offered = type == null
+                ? accepted.get(0)
+                : offering(type)
+                        .orElseThrow(
+                                () -> new IllegalArgumentException(refusal + " needs an application that implements "
+                                        + serviceOf(accepted.get(0)).getName()));
+        this.service = serviceOf(offered);
+        if (!workload.canBeTriedOn(system())) {
+            throw new IllegalArgumentException(refusal + " needs features that only a system can declare, in "
+                    + offered.getCanonicalName() + "; use Systems.of(...).client(...)");
+        }
+    }
+
+    private static List<Class<?>> acceptedBy(Workload<?> workload) {
+        NeedsClient declared = workload.getClass().getAnnotation(NeedsClient.class);
+        if (declared != null) {
+            return List.of(declared.value());
+        }
+        // Users' workloads may be older than the annotation.
+        return Stream.of(workload.getClass().getMethods())
                 .filter(method -> method.getName().equals("open"))
-                .flatMap(method -> Stream.of(method.getReturnType().getClasses()))
+                .<Class<?>>flatMap(method -> Stream.of(method.getReturnType().getClasses()))
                 .filter(type -> type.getSimpleName().equals("Offered"))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "workload: " + workload.name()
-                                        + " cannot share one client; use one that calls an interface such as Sets, Counters or Registers"));
-        this.service = Objects.requireNonNull(offered.getEnclosingClass());
+                .limit(1)
+                .toList();
+    }
+
+    private Optional<Class<?>> offering(Class<?> type) {
+        return accepted.stream()
+                .filter(each -> serviceOf(each).isAssignableFrom(type))
+                .reduce((first, last) -> last);
+    }
+
+    private static Class<?> serviceOf(Class<?> offered) {
+        return Objects.requireNonNull(offered.getEnclosingClass(), "@NeedsClient takes a type such as Sets.Offered");
     }
 
     /** The same system, except that it offers this client. The harness finds capabilities by their interfaces. */
     public SystemUnderTest system() {
-        Set<Class<?>> all = new LinkedHashSet<>(List.of(offered));
+        Set<Class<?>> all = new LinkedHashSet<>(List.of(offered, ApplicationLog.Source.class));
         addPublicInterfaces(system.getClass(), all);
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return (SystemUnderTest) Proxy.newProxyInstance(loader, all.toArray(Class<?>[]::new), this::invoke);
@@ -71,9 +109,12 @@ public final class SharedClient implements AutoCloseable {
 
     private @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         Class<?> owner = method.getDeclaringClass();
+        if (owner == ApplicationLog.Source.class) {
+            return log;
+        }
         // The guarantees of the system's own client say nothing about the application.
         if (owner.isInterface() && owner.isAssignableFrom(offered)) {
-            if (method.getReturnType().equals(service)) {
+            if (method.getReturnType().isInterface() && method.getReturnType().isAssignableFrom(service)) {
                 return unclosable(Objects.requireNonNull(client, "the application has not been started"));
             }
             return InvocationHandler.invokeDefault(proxy, method, arguments);
@@ -83,17 +124,27 @@ public final class SharedClient implements AutoCloseable {
         }
         Object result = forward(system, method, arguments);
         if (method.getName().equals("onceUp") && client == null) {
-            client = opener.open((Cluster) Objects.requireNonNull(arguments)[0]);
+            Service opened = opener.open((Cluster) Objects.requireNonNull(arguments)[0]);
+            client = opened;
+            Class<?> actual = serviceOf(offering(opened.getClass()).orElse(offered));
+            if (actual != service) {
+                throw new IllegalArgumentException("application: pass " + actual.getSimpleName()
+                        + ".class to Chaos.test, or it would be checked as " + service.getSimpleName());
+            }
         }
         return result;
     }
 
     private Object unclosable(Service open) {
         return Proxy.newProxyInstance(
-                service.getClassLoader(),
-                new Class<?>[] {service},
-                (proxy, method, arguments) ->
-                        method.getName().equals("close") ? null : forward(open, method, arguments));
+                service.getClassLoader(), new Class<?>[] {service}, (proxy, method, arguments) -> {
+                    try {
+                        return method.getName().equals("close") ? null : forward(open, method, arguments);
+                    } catch (Throwable e) {
+                        log.add(method.getName(), e);
+                        throw e;
+                    }
+                });
     }
 
     private static @Nullable Object forward(Object target, Method method, Object @Nullable [] arguments)
@@ -103,6 +154,11 @@ public final class SharedClient implements AutoCloseable {
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
+    }
+
+    /** Gives the next run a client that already exists. */
+    public void use(Service existing) {
+        client = existing;
     }
 
     /** Closes the client, so that the next run creates another. */

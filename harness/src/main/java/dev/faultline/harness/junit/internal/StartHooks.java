@@ -16,25 +16,36 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.startupcheck.StartupCheckStrategy;
 import org.testcontainers.core.CreateContainerCmdModifier;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
  * Takes part in each {@code start()} of a container. Faultline must attach before the first client connects, because an
  * older connection would bypass the proxies for as long as a pool keeps it.
  *
  * @param attach is called when the container runs, before its wait strategy
+ * @param refuse gets the reason if the container cannot have faults. It then starts unchanged, so that only chaos tests
+ *     fail, and Testcontainers does not bury the reason under its own exceptions.
  */
-record StartHooks(String name, GenericContainer<?> container, Supplier<Images> images, Runnable attach)
+record StartHooks(
+        String name,
+        GenericContainer<?> container,
+        Supplier<Images> images,
+        Runnable attach,
+        Consumer<RuntimeException> refuse)
         implements CreateContainerCmdModifier {
 
     /** Makes this the last modifier for good, because a module or the test may add one that replaces the entry point. */
     void install() {
         Set<CreateContainerCmdModifier> others = container.getCreateContainerCmdModifiers();
-        require(others.stream().noneMatch(StartHooks.class::isInstance), "it has been added before");
+        require(
+                others.stream().noneMatch(StartHooks.class::isInstance),
+                name + " cannot get faults: it has been added before");
         Set<CreateContainerCmdModifier> all = new AbstractSet<>() {
             @Override
             public boolean add(CreateContainerCmdModifier modifier) {
@@ -64,32 +75,45 @@ record StartHooks(String name, GenericContainer<?> container, Supplier<Images> i
 
     @Override
     public CreateContainerCmd modify(CreateContainerCmd command) {
-        require(!container.isShouldBeReused(), "withReuse could pass a fault on to a later build; remove it");
+        if (container.getStartupCheckStrategy() instanceof ThenAttach earlier) {
+            container.withStartupCheckStrategy(earlier.original);
+        }
+        try {
+            prepare(command);
+            container.withStartupCheckStrategy(new ThenAttach(container.getStartupCheckStrategy(), attach));
+        } catch (RuntimeException e) {
+            refuse.accept(e);
+        }
+        return command;
+    }
+
+    /** Changes the command only after everything that can fail. */
+    private void prepare(CreateContainerCmd command) {
+        require(
+                !container.isShouldBeReused()
+                        || !TestcontainersConfiguration.getInstance().environmentSupportsReuse(),
+                "withReuse could pass a fault on to a later build; remove it, or set TESTCONTAINERS_REUSE_ENABLE=false");
         HostConfig host = Objects.requireNonNull(command.getHostConfig());
         String network = String.valueOf(host.getNetworkMode());
         require(
                 !network.matches("host|none|container:.*"),
                 "its network mode is " + network + ", and firewall rules need a network interface of its own");
         require(Objects.toString(host.getPidMode(), "").isEmpty(), "it shares its processes with " + host.getPidMode());
-        publishTools(command, host);
-        host.withInit(false); // The keeper does the work of an init.
+        for (int port : ProxiedNetwork.TAKEN) {
+            require(
+                    !Keeper.listOf(command.getExposedPorts()).contains(ExposedPort.tcp(port)),
+                    "Faultline needs its port " + port + "; use another one");
+        }
         DockerClient docker = container.getDockerClient();
-        try {
-            Keeper.putBefore(
-                    command,
-                    docker.inspectImageCmd(Objects.requireNonNull(command.getImage()))
-                            .exec()
-                            .getConfig());
-        } catch (IllegalArgumentException e) {
-            require(false, String.valueOf(e.getMessage()));
-        }
-        if (!(container.getStartupCheckStrategy() instanceof ThenAttach)) {
-            container.withStartupCheckStrategy(new ThenAttach(container.getStartupCheckStrategy(), attach));
-        }
         List<Bind> binds = Keeper.listOf(host.getBinds());
         binds.add(Keeper.mount(docker, images.get().node()));
-        host.withBinds(binds);
-        return command;
+        Keeper.putBefore(
+                command,
+                docker.inspectImageCmd(Objects.requireNonNull(command.getImage()))
+                        .exec()
+                        .getConfig());
+        publishTools(command, host);
+        host.withBinds(binds).withInit(false); // The keeper does the work of an init.
     }
 
     /** The container object must not know these ports, or its default wait strategy would wait for them. */
@@ -97,7 +121,6 @@ record StartHooks(String name, GenericContainer<?> container, Supplier<Images> i
         List<ExposedPort> exposed = Keeper.listOf(command.getExposedPorts());
         Ports bindings = Objects.requireNonNullElseGet(host.getPortBindings(), Ports::new);
         for (int port : ProxiedNetwork.TAKEN) {
-            require(!exposed.contains(ExposedPort.tcp(port)), "Faultline needs its port " + port + "; use another one");
             exposed.add(ExposedPort.tcp(port));
             bindings.add(PortBinding.parse(Attachment.LOOPBACK + "::" + port));
         }
@@ -107,7 +130,7 @@ record StartHooks(String name, GenericContainer<?> container, Supplier<Images> i
 
     private void require(boolean condition, String reason) {
         if (!condition) {
-            throw new IllegalArgumentException(name + " cannot get faults: " + reason);
+            throw new IllegalArgumentException(reason);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.measure.internal.ClosingRanks;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -248,7 +249,7 @@ public final class CallTable {
     public boolean[] among(Collection<String> wanted) {
         boolean[] among = new boolean[nodes.size()];
         for (int i = 0; i < among.length; i++) {
-            among[i] = nodes.get(i).isEmpty() || wanted.contains(nodes.get(i));
+            among[i] = nodes.get(i).isEmpty() || UnknownNode.is(nodes.get(i)) || wanted.contains(nodes.get(i));
         }
         return among;
     }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * node works and can answer clients. A system without groups is a single group.
  *
  * @param leaders the nodes that were known to lead before the faults
- * @param needsAll whether each request may need every node, so that the system should serve only if no fault cuts one off
+ * @param needsAll whether each request may need every group, so that the system should serve only if no fault cuts one off
  */
 record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<String> leaders, boolean needsAll) {
 
@@ -74,10 +74,18 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
                 .filter(node -> faults.stream()
                         .noneMatch(fault -> fault.closedToClients().contains(node)))
                 .toList();
-        boolean whole = open.equals(entry) && working.containsAll(nodes) && cut.isEmpty();
+        boolean whole = groups.stream().allMatch(group -> isUsable(group, working, open, cut));
         return Collections.disjoint(open, working) || (needsAll && !whole)
                 ? List.of()
                 : nodes.stream().filter(working::contains).toList();
+    }
+
+    /** Whether the group has a quorum, and neither the clients nor another group are cut off from it. */
+    private boolean isUsable(Group group, Set<String> working, List<String> open, Set<Link> cut) {
+        List<String> members = group.nodes();
+        List<String> reachable = Collections.disjoint(members, entry) ? members : among(group, open::contains);
+        return !Collections.disjoint(reachable, working)
+                && cut.stream().allMatch(link -> members.contains(link.from()) == members.contains(link.to()));
     }
 
     /** Whether the node keeps a quorum of its own group, but cannot serve because of faults in other groups. */
@@ -90,7 +98,7 @@ record Quorums(List<String> nodes, List<Group> groups, List<String> entry, Set<S
 
     private List<Group> calledBy(Group caller) {
         return groups.stream()
-                .filter(group -> caller.calls().contains(group.name()))
+                .filter(group -> !group.equals(caller) && caller.calls().contains(group.name()))
                 .toList();
     }
 

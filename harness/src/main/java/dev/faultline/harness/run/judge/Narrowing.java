@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class Narrowing {
 
     private static boolean cutOff(Operation operation, FaultsRecord faults) {
         return operation.isOk()
-                && operation.node() != null
+                && !UnknownNode.is(operation.node())
                 && faults.faults().stream()
                         .anyMatch(window -> cutOff(operation, window) && Story.proved(window, operation));
     }

@@ -9,6 +9,7 @@ import dev.faultline.checkers.linear.Staleness;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -164,7 +165,7 @@ final class Story {
         // Where no nodes are bound to serve, a majority may be left that is too few for this system.
         List<String> majority = window.majorityDuring(misfit.invokedAt(), misfit.completedAt());
         String lack = majority.isEmpty() ? " with too few nodes for a quorum" : " without a majority";
-        String hit = misfit.node() == null || noSides || majority.contains(misfit.node())
+        String hit = UnknownNode.is(misfit.node()) || noSides || majority.contains(misfit.node())
                 ? ""
                 : (window.majority().contains(misfit.node()) ? ", with other faults leaving " : ", leaving ")
                         + misfit.node()

@@ -76,10 +76,19 @@ class QuorumsTest {
     }
 
     @Test
-    void an_application_may_need_every_one_of_its_containers() {
-        Quorums containers = Quorums.of(Topology.NONE, List.of("n1", "n2"), 1).needingAll(true);
+    void an_application_may_need_each_single_container_and_a_quorum_of_each_cluster() {
+        List<Group> groups = List.of(
+                new Group("a", List.of("n1"), 1, List.of(), false),
+                new Group("b", List.of("n2"), 1, List.of(), false),
+                new Group("cluster", NODES.subList(2, 6), 3, List.of("cluster"), false));
+        Quorums containers =
+                Quorums.of(new Topology(List.of(), groups, NODES), NODES, 1).needingAll(true);
 
-        assertThat(containers.left(List.of())).hasSize(2);
+        assertThat(containers.left(List.of())).hasSize(6);
+        assertThat(containers.left(List.of(kill("n3")))).hasSize(5);
+        assertThat(containers.left(List.of(cut(NODES.subList(3, 6), "n3")))).hasSize(5);
+        assertThat(containers.left(List.of(kill("n3", "n4")))).isEmpty();
+        assertThat(containers.left(List.of(cut(List.of("n1"), "n2")))).isEmpty();
         assertThat(containers.left(List.of(kill("n2")))).isEmpty();
         assertThat(containers.left(List.of(new Closed("n2")))).isEmpty();
     }

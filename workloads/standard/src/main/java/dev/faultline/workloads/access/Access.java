@@ -9,6 +9,7 @@ import static dev.faultline.harness.generator.Role.role;
 
 import dev.faultline.checkers.internal.access.AccessChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Permissions;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
@@ -31,6 +32,7 @@ import java.util.stream.LongStream;
  * through every node. The first client of each node is the administrator's, and the others are the user's. The value of
  * every operation is a key.
  */
+@NeedsClient(Permissions.Offered.class)
 public final class Access implements Workload<Permissions> {
     private static final String UNCHECKED_READ = "stale-read";
 

@@ -3,6 +3,7 @@ package dev.faultline.workloads.atomic;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.AtomicCommits;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.option.Options;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * Transactions that each write to several participants. After the recovery, each must have committed on all of them or on
  * none, as its client was told, and none may still be in doubt.
  */
+@NeedsClient(AtomicCommits.Offered.class)
 public final class AtomicCommit extends KeyedChanges<AtomicCommits> {
 
     public AtomicCommit() {

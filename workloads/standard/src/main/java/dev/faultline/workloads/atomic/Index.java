@@ -5,6 +5,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.atomic.IndexChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Row;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Clients write and delete rows, and look up a range of values both in a secondary index and in its table, in one
  * transaction. The two must return the same rows.
  */
+@NeedsClient(Transactions.Offered.class)
 public final class Index implements Workload<Transactions>, ExpectsFinalState {
     private static final LostWrites LOST = new LostWrites(Index::writes, Index::table);
     private static final Keyword INDEX = Keyword.of("index");

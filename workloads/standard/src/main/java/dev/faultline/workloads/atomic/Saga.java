@@ -3,6 +3,7 @@ package dev.faultline.workloads.atomic;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.atomic.SagaChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Turn;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Sagas of two or three steps. In one of four, the last step fails. Each must end wholly done or wholly undone. */
+@NeedsClient(Sagas.Offered.class)
 public final class Saga extends KeyedChanges<Sagas> {
     private static final Keyword REFUSE = Keyword.of("refuse");
 

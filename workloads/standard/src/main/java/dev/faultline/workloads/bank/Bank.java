@@ -17,6 +17,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Sagas;
 import dev.faultline.harness.client.Transactions;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * other. No transfer overdraws an account. Every read must therefore show the initial total, and the final balances must match
  * the transfers.
  */
+@NeedsClient(Transactions.Offered.class)
 public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFinalState {
     private static final int AMOUNT_MAX = 5;
     private static final Operation READ = Operation.of("read");

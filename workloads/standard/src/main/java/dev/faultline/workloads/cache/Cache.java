@@ -9,6 +9,7 @@ import static dev.faultline.harness.generator.Weighted.weighted;
 
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Caches;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.cluster.Node;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * value]}, and each value is written once. A read returns {@code [key [value cache]]}, with the name of the cache that
  * had the value, or nil for a miss.
  */
+@NeedsClient(Caches.Offered.class)
 public final class Cache implements Workload<Caches>, ExpectsFinalState {
     private static final int READS_PER_WRITE = 4;
     private static final Option KEYS = Option.number("keys", "the number of keys", 12, 1);

@@ -12,6 +12,7 @@ import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Counters;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * All clients increment and read a counter, and then move on to the next one. An add that was lost or applied twice
  * shows in every later read. Every add is of one, so the order of adds does not matter and the checker needs no search.
  */
+@NeedsClient(Counters.Offered.class)
 public final class Counter implements Workload<Counters> {
     private static final Operation READ = Operation.of("read");
     private static final Operation ADD = new Operation("add", 1L);

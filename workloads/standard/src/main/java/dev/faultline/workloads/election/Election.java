@@ -7,6 +7,7 @@ import static dev.faultline.harness.generator.Generators.phases;
 import dev.faultline.checkers.election.Succession;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.LeaderElections;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Context;
@@ -30,6 +31,7 @@ import java.util.Set;
  * are alive. A leader that stalls for longer than its session is replaced, but continues to assign tasks. That is
  * harmless if the store of the assignments rejects older epochs, and a violation otherwise.
  */
+@NeedsClient(LeaderElections.Offered.class)
 public final class Election implements Workload<ElectionClient> {
     private static final Duration FINAL_PACE = Duration.ofMillis(100);
     private static final int FINAL_SESSIONS = 10;

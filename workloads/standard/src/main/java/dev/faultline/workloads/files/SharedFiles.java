@@ -4,6 +4,7 @@ import dev.faultline.checkers.files.FilesChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Directories;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
@@ -23,6 +24,7 @@ import java.util.Set;
  * Clients on all nodes work on the same few files in a small directory, and then move on to the next. A record is a
  * number on its own line. Once the cluster has recovered, a client on each node reads everything.
  */
+@NeedsClient(Directories.Offered.class)
 public final class SharedFiles implements Workload<Directories> {
     private static final String CONSISTENCY = "consistency";
     private static final String CLOSE_TO_OPEN = "close-to-open";

@@ -9,6 +9,7 @@ import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.lock.MutualExclusion;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Locks;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * "How to do distributed locking", 2016). That is harmless if the resource rejects older fencing tokens, and a
  * violation otherwise.
  */
+@NeedsClient(Locks.Offered.class)
 public final class Lock implements Workload<LockClient> {
     private static final Operation READ = Operation.of("read");
     private static final long LEASE_LEAST_SECONDS = 2;

@@ -13,6 +13,7 @@ import dev.faultline.checkers.collections.ReplicaChecker;
 import dev.faultline.checkers.eventual.LogChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.MessageLogs;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * consumer its position. Once the cluster has recovered, clients read the logs completely. That reveals messages lost
  * at the end of a log, and messages lost after they were polled.
  */
+@NeedsClient(MessageLogs.Offered.class)
 public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
     private static final Option CONSUMERS = Option.oneOf(
             "consumers",

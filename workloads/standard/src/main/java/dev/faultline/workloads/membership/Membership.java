@@ -11,6 +11,7 @@ import static dev.faultline.harness.generator.Role.role;
 
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Memberships;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
@@ -37,6 +38,7 @@ import java.util.stream.IntStream;
  * The workload of {@link Register}, plus one client that removes members and adds them again. The registers must stay
  * linearizable. The membership itself is not checked.
  */
+@NeedsClient(Memberships.Offered.class)
 public final class Membership implements Workload<Memberships>, ExpectsFinalState {
     private static final Set<String> CHANGES = Set.of("remove", "add", "members");
     private static final long ADDS_MAX = 5;

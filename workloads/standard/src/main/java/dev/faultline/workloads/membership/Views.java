@@ -13,6 +13,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Memberships;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.cluster.Node;
@@ -36,6 +37,7 @@ import java.util.Set;
  * One client removes members and adds them again, while all others query the membership from their nodes. After the
  * last change, every member must eventually report the final membership.
  */
+@NeedsClient(Memberships.Offered.class)
 public final class Views implements Workload<Memberships> {
     private static final Operation MEMBERS = Operation.of("members");
     private static final Duration FINAL_PAUSE = Duration.ofMillis(500);

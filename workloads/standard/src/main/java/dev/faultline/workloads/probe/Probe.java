@@ -7,6 +7,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.generator.Generator;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Clients repeat one harmless request. The run measures availability and latency, and checks no data. */
+@NeedsClient({})
 public final class Probe implements Workload<Service> {
     private static final String PROBE = "probe";
 

@@ -13,6 +13,7 @@ import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.FifoQueue;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.BrokerQueues;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Queues;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A queue that redelivers messages ({@link BrokerQueues}) is checked differently. All clients share one queue, which
  * must neither lose nor invent messages. Duplicated and reordered messages are only counted.
  */
+@NeedsClient({Queues.Offered.class, BrokerQueues.Offered.class})
 public final class Queue implements Workload<Queues>, ExpectsFinalState {
     private static final Operation DEQUEUE = Operation.of("dequeue");
     private static final long DRAIN_MAX = 5_000;

@@ -14,6 +14,7 @@ import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.TakesOperations;
@@ -54,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * to ten clients share a key, and at least two of them write. Written values are unique within a key. A compare-and-set
  * expects the value that its process saw last, so it must be refused if another process has written since.
  */
+@NeedsClient(Registers.Offered.class)
 public final class Register implements Workload<Registers>, ExpectsFinalState, ReadsBack {
     private static final Operation READ = new Operation("read", null);
     private static final String CAS = "cas";

@@ -12,6 +12,7 @@ import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.session.SessionPromises;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Clients read and write a few registers, and each client stays with one node. Reads may be stale, but they must
  * satisfy the chosen session guarantee. With convergence, all nodes must return the same value at the end.
  */
+@NeedsClient(Registers.Offered.class)
 public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     private static final String CONSISTENCY = "consistency";
     private static final String CONVERGENCE = "convergence";

@@ -11,6 +11,7 @@ import dev.faultline.checkers.collections.ReplicaChecker;
 import dev.faultline.checkers.collections.SetChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Replicas.Demand;
 import dev.faultline.harness.client.Sets;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * Every client adds unique elements. Once the cluster has recovered, the clients read the whole set, which must
  * contain every acknowledged element once. This identifies each lost write, whereas a register shows only the last one.
  */
+@NeedsClient(Sets.Offered.class)
 public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, ChecksRestores, ReadsBack {
     private static final Option FINAL_READS = Option.oneOf(
             Replicas.FINAL_READS,

@@ -6,6 +6,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import dev.faultline.checkers.collections.SetFullChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Replicas.Demand;
 import dev.faultline.harness.client.Sets;
@@ -32,6 +33,7 @@ import java.util.Set;
  * A set that clients read throughout the run, not only at the end. This reveals elements that appear and then vanish,
  * elements that appear late, and how long an element takes to become visible to all clients.
  */
+@NeedsClient(Sets.Offered.class)
 public final class SetFull implements Workload<Sets>, ExpectsFinalState, ChecksRestores {
     private static final String READS_ARE = "reads-are";
 

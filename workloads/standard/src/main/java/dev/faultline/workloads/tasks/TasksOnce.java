@@ -8,6 +8,7 @@ import dev.faultline.checkers.collections.ReplicaChecker;
 import dev.faultline.checkers.collections.TaskChecker;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.SpreadsWork;
 import dev.faultline.harness.client.Tasks;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Every client submits unique tasks. Once the cluster has recovered, each client lists the tasks repeatedly until all
  * are done or a timeout expires. Every acknowledged task must then have taken effect, and no task more than once.
  */
+@NeedsClient(Tasks.Offered.class)
 public final class TasksOnce implements Workload<Tasks>, ExpectsFinalState, SpreadsWork {
     private static final Operation LIST = Operation.of("list");
     private static final Duration BETWEEN_LISTS = Duration.ofMillis(500);

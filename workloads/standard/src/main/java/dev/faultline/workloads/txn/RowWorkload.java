@@ -1,5 +1,6 @@
 package dev.faultline.workloads.txn;
 
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.Transactions.Transaction;
 import dev.faultline.harness.client.Workload;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A workload in which each operation is one transaction on rows. */
+@NeedsClient(Transactions.Offered.class)
 abstract class RowWorkload implements Workload<Transactions> {
     /** Performs the operation inside a transaction, and returns how it completes if that transaction commits. */
     abstract Completion perform(Transaction transaction, Invocation invocation) throws Exception;

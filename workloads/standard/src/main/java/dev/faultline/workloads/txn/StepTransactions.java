@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.internal.ExtendedChecker;
 import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Transactions;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Transactions of a few steps. Each step reads one of a few records or writes a unique value to it. New records replace
  * old ones during the run, so that no record gets too many writes. The history must satisfy the chosen isolation level.
  */
+@NeedsClient(Transactions.Offered.class)
 public abstract class StepTransactions implements Workload<Transactions>, ExpectsFinalState {
     static final String CONSISTENCY = "consistency";
     static final String LEVEL_MEANING =

@@ -10,6 +10,7 @@ import static dev.faultline.harness.generator.Generators.untilOk;
 
 import dev.faultline.checkers.internal.watch.WatchChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Watches;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
@@ -30,6 +31,7 @@ import java.util.function.LongFunction;
  * Some clients watch keys. The others put, delete and read those keys and compact the store's history. After the
  * faults, one write changes every key, and every watch must catch up with it.
  */
+@NeedsClient(Watches.Offered.class)
 public final class Watch implements Workload<Watches> {
     /** The final write changes all keys, and etcd accepts at most 128 changes in a transaction. */
     private static final Option KEYS = Option.oneOf("keys", "the number of keys", "8", "1", "2", "32", "128");

@@ -5,6 +5,7 @@ import static dev.faultline.workloads.watch.WatchCalls.with;
 
 import dev.faultline.checkers.internal.watch.OneTimeWatchChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.OneTimeWatches;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Half of the clients write a few keys. The others read those keys, and set a one-time watch with each read. */
+@NeedsClient(OneTimeWatches.Offered.class)
 public final class WatchOnce implements Workload<OneTimeWatches> {
     private static final int KEYS = 5;
 

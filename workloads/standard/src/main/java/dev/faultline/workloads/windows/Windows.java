@@ -9,6 +9,7 @@ import static dev.faultline.harness.generator.Generators.untilOk;
 
 import dev.faultline.checkers.collections.WindowChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.WindowSums;
 import dev.faultline.harness.client.WindowSums.Entry;
 import dev.faultline.harness.client.WindowSums.Event;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Clients send events, of which one in five is late, and read the sums about once a second. Once the cluster has
  * recovered, one client reads the sums until they have caught up, and then replays the log.
  */
+@NeedsClient(WindowSums.Offered.class)
 public final class Windows implements Workload<WindowSums> {
     private static final Operation SUMS = Operation.of("sums");
     private static final int LATE_SECONDS_MAX = 20;

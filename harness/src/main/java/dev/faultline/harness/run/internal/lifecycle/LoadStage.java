@@ -35,11 +35,14 @@ import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.store.internal.SkippedChecks;
+import dev.faultline.harness.store.internal.UnknownNode;
 import dev.faultline.harness.system.Origin;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Scheduler;
 import dev.faultline.harness.time.Shutdown;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the workload and the faults on a system that is ready, and records the history. */
@@ -110,7 +113,7 @@ public final class LoadStage {
                 PacedLoad load = PacedLoad.of(test, end, execution.isRealTime(), pinned, run.folder);
                 closing;
                 HistoryRecorder recorder = new HistoryRecorder(
-                        run.history, thread -> router.node(thread).name(), execution.isRealTime(), run.levels::told);
+                        run.history, recordedNodes(router), execution.isRealTime(), run.levels::told);
                 LiveCheck live = LiveCheck.of(run, recorder, execution, scheduler);
                 Observing observation = driver == null
                         ? execution.observe(cluster, test.system(), run.folder, scheduler)
@@ -118,7 +121,7 @@ public final class LoadStage {
                 FaultInvoker faultInvoker = execution.faults(faults, scheduler);
                 Clients clients = execution.clients(clients(router), test.opTimeout(), GRACE, scheduler)) {
             // A simulated history must not depend on the secrets of other systems that this process has read.
-            Recorder counted = end.counting(thread -> router.node(thread).name(), live);
+            Recorder counted = end.counting(recordedNodes(router), live);
             Recorder masked = execution.isRealTime()
                     ? new MaskedErrors(counted, test.workload().answers())
                     : counted;
@@ -257,5 +260,12 @@ public final class LoadStage {
 
     private int quorum(int nodes) {
         return test.system().quorum(nodes, test.workload().name(), test.options());
+    }
+
+    /** The node of each client's operations, unless an application chooses among several. */
+    private IntFunction<String> recordedNodes(Router router) {
+        boolean unknown = test.system() instanceof ServesOneApplication
+                && test.system().topology(cluster.names()).entry().size() > 1;
+        return thread -> unknown ? UnknownNode.NAME : router.node(thread).name();
     }
 }

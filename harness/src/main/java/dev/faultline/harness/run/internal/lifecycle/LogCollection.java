@@ -6,6 +6,8 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ApplicationLog;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,6 +33,13 @@ final class LogCollection {
                 }
             }
         });
+        if (system instanceof ApplicationLog.Source source) {
+            try {
+                source.applicationLog().moveTo(folder.serviceLog("application"));
+            } catch (IOException e) {
+                LOG.warn("the application's exceptions could not be stored", e);
+            }
+        }
         if (cluster instanceof Guests guests) {
             cluster.each(guests.neighbours(), service -> {
                 try {

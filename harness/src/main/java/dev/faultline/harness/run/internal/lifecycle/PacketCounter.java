@@ -1,34 +1,54 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.net.internal.ProxyRoutes;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ContainerTraffic;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
+import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Counts the data packets that arrive at each container's ports. An application's calls can succeed without reaching
- * a container, as when a test profile selects an embedded database.
+ * a container, as when a test profile selects an embedded database. Its drivers then still send heartbeats, so the
+ * count goes on for a moment after the load.
  */
 final class PacketCounter implements Participant {
     private static final Logger LOG = LoggerFactory.getLogger(PacketCounter.class);
     private static final String IPTABLES = "iptables -w 5 -t mangle ";
     private static final String CHAIN = "FAULTLINE_DATA";
 
+    /** The source of the packets that come from no other container. */
+    private static final String APPLICATION = "";
+
+    private static final Duration IDLE_MAX = Duration.ofSeconds(10);
+
+    /** The count without load ends early once the load is known to have sent this many times as much. */
+    private static final int CLEAR_FACTOR = 4;
+
     private final RunFolder folder;
-    private final List<Sample> samples = new ArrayList<>();
-    private final Map<String, Sample> totals = new HashMap<>();
+    private final Map<String, String> nodeByAddress = new ConcurrentHashMap<>();
+    private final Map<String, List<Sample>> bySource = new HashMap<>();
+    private final Map<List<String>, Sample> totals = new HashMap<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> Daemons.create("packet-counter", task));
     private volatile Runnable sampleAll = () -> {};
@@ -40,13 +60,24 @@ final class PacketCounter implements Participant {
     /** The rules precede those that redirect or drop packets. An earlier run may have created their chain. */
     @Override
     public void beforeLoad(Field field) {
+        field.cluster()
+                .each(
+                        field.cluster().nodes(),
+                        node -> node.shell()
+                                .exec("ip", "-o", "-4", "address", "show", "scope", "global")
+                                .orThrow()
+                                .lines()
+                                .forEach(line -> nodeByAddress.put(
+                                        line.replaceFirst(".* inet ([\\d.]+).*", "$1"), node.name())));
+        String append = " && " + IPTABLES + "-A " + CHAIN + " -p tcp --tcp-flags PSH PSH -j RETURN ";
+        String notOurs = ProxiedNetwork.TAKEN.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(",", " -m multiport ! --ports ", ""));
         field.cluster().each(field.cluster().nodes(), node -> {
             StringBuilder script = new StringBuilder(IPTABLES + "-N " + CHAIN + " && " + IPTABLES
                     + "-I PREROUTING ! -i lo -j " + CHAIN + "; " + IPTABLES + "-F " + CHAIN);
-            for (int port : node.portsOr(field.system().ports()).client()) {
-                script.append(" && " + IPTABLES + "-A " + CHAIN + " -p tcp --tcp-flags PSH PSH --dport ")
-                        .append(port);
-            }
+            nodeByAddress.keySet().forEach(peer -> script.append(append + "-s " + peer + notOurs));
+            node.portsOr(field.system().ports()).client().forEach(port -> script.append(append + "--dport " + port));
             node.shell().script("counting packets", script.toString()).orThrow();
         });
     }
@@ -55,8 +86,8 @@ final class PacketCounter implements Participant {
     public void loadStarted(Field field, long origin) {
         sampleAll = () -> field.cluster()
                 .nodes()
-                .forEach(node -> sample(node, field.clock().nanos() - origin));
-        var unused = timer.scheduleWithFixedDelay(sampleAll, 0, 1, TimeUnit.SECONDS);
+                .forEach(node -> sample(node, () -> field.clock().nanos() - origin));
+        var unused = timer.scheduleWithFixedDelay(() -> sampleAll.run(), 0, 1, TimeUnit.SECONDS);
     }
 
     /** A short closing load falls between two samples. */
@@ -65,27 +96,91 @@ final class PacketCounter implements Participant {
         sampleAll.run();
     }
 
-    private synchronized void sample(Node node, long now) {
+    private synchronized void sample(Node node, LongSupplier time) {
         try {
-            long total = node.shell()
-                    .script("counting packets", IPTABLES + "-nvxL " + CHAIN)
-                    .orThrow()
-                    .lines()
-                    .skip(2)
-                    .mapToLong(line -> Long.parseLong(line.strip().split(" ", 2)[0]))
-                    .sum();
-            Sample before = totals.put(node.name(), new Sample(node.name(), 0, now, total, false));
-            if (before != null && total > before.sent()) {
-                samples.add(new Sample(node.name(), before.to(), now, total - before.sent(), false));
-            }
+            long now = time.getAsLong();
+            count(node).forEach((source, total) -> {
+                Sample before = totals.put(List.of(source, node.name()), new Sample(node.name(), 0, now, total, false));
+                if (before != null && total > before.sent()) {
+                    bySource.computeIfAbsent(source, any -> new ArrayList<>())
+                            .add(new Sample(node.name(), before.to(), now, total - before.sent(), false));
+                }
+            });
         } catch (RuntimeException e) {
             LOG.warn("the packets of {} could not be counted; the next sample includes them", node, e);
         }
     }
 
+    /** The packets so far, by their source. A line has the count first, and the source address in its eighth column. */
+    private Map<String, Long> count(Node node) {
+        return node.shell()
+                .script("counting packets", IPTABLES + "-nvxL " + CHAIN)
+                .orThrow()
+                .lines()
+                .skip(2)
+                .map(line -> line.strip().split(" +", -1))
+                .collect(Collectors.toMap(
+                        words -> nodeByAddress.getOrDefault(words[7], APPLICATION),
+                        words -> Long.valueOf(words[0]),
+                        Long::sum));
+    }
+
     @Override
-    public synchronized void closeLoad() {
+    public void closeLoad() {
+        sampleAll = () -> {};
+        write(Map.of());
+    }
+
+    @Override
+    public synchronized void afterLoad(Field field) {
+        Map<String, Double> idleRates = new ConcurrentHashMap<>();
+        Map<String, Double> means = ContainerTraffic.meanRates(bySource.getOrDefault(APPLICATION, List.of()));
+        if (field.system() instanceof HasLeader led) {
+            // The test's own queries for the leader come from this JVM, and are no load either.
+            var unused = timer.scheduleWithFixedDelay(
+                    () -> led.leader(field.cluster()),
+                    0,
+                    field.system().leaderApart().toMillis(),
+                    TimeUnit.MILLISECONDS);
+        }
+        field.cluster()
+                .each(
+                        List.copyOf(means.entrySet()),
+                        mean -> idleRates.put(
+                                mean.getKey(), idleRate(field, field.cluster().node(mean.getKey()), mean.getValue())));
+        write(idleRates);
+    }
+
+    @Override
+    public void beforeTearDown(Cluster cluster) {
         timer.shutdown();
-        new ContainerTraffic(samples).write(folder);
+    }
+
+    /** An upper bound for heartbeats of any period, since each connection may be about to send one more. */
+    private double idleRate(Field field, Node node, double underLoad) {
+        String proxies = ((ProxyRoutes) field.cluster().network())
+                .routes(node.name()).stream()
+                        .filter(route -> route.peer() == null)
+                        .map(route -> "sport = :" + route.listen())
+                        .collect(Collectors.joining(" or "));
+        long connections = node.shell()
+                .exec("ss", "-Htn", "state", "established", proxies)
+                .orThrow()
+                .lines()
+                .count();
+        long before = count(node).getOrDefault(APPLICATION, 0L);
+        long began = field.clock().nanos();
+        DoubleSupplier bound = () -> 1e9
+                * (count(node).getOrDefault(APPLICATION, 0L) - before + connections)
+                / (field.clock().nanos() - began);
+        Await.until(
+                field.clock(), IDLE_MAX, Duration.ofMillis(500), () -> CLEAR_FACTOR * bound.getAsDouble() < underLoad);
+        return bound.getAsDouble();
+    }
+
+    private synchronized void write(Map<String, Double> idleRates) {
+        Map<String, List<Sample>> fromPeers = new HashMap<>(bySource);
+        fromPeers.remove(APPLICATION);
+        new ContainerTraffic(bySource.getOrDefault(APPLICATION, List.of()), fromPeers, idleRates).write(folder);
     }
 }

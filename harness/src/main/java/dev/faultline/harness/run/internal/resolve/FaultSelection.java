@@ -1,6 +1,8 @@
 package dev.faultline.harness.run.internal.resolve;
 
 import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Lacking;
@@ -109,7 +111,26 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
     private FaultKind aimed(String word, TargetWords aims) {
         String[] parts = word.split("@", 2);
         FaultKind kind = kind(parts[0]);
-        return parts.length == 1 ? aims.aim(kind) : aims.aim(kind, parts[1]);
+        FaultKind aimed = parts.length == 1 ? aims.aim(kind) : aims.aim(kind, parts[1]);
+        boolean plainPartition =
+                system instanceof ServesOneApplication && kind.blocksLinks() && parts[0].equals(kind.name());
+        List<Aim> members = aimed.aims().stream()
+                .filter(aim -> plainPartition && isWithinCluster(aim, aims.topology()))
+                .toList();
+        return members.isEmpty()
+                ? aimed
+                : held(Faults.named(kind.name(), system)).aimedAt(members);
+    }
+
+    /** A partition separates such members from their peers, and anything else from the application. */
+    private static boolean isWithinCluster(Aim aim, Topology topology) {
+        return !aim.isLinks()
+                && topology.groupOf(aim.candidates().get(0))
+                        .filter(group ->
+                                group.nodes().size() > 1 && group.nodes().containsAll(aim.candidates()))
+                        .filter(group ->
+                                !List.of(group.name(), "group:" + group.name()).contains(aim.word()))
+                        .isPresent();
     }
 
     /** The kind for {@code disk}, or for {@code disk:lose} the kind restricted to that shape. */
@@ -125,7 +146,8 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         List<String> clientShapes = system.ports().client().isEmpty() ? List.of() : kind.clientShapes();
         boolean onClients = parts.length == 1
                 ? system instanceof ServesOneApplication && !clientShapes.isEmpty()
-                : clientShapes.contains(parts[1]);
+                : clientShapes.contains(parts[1])
+                        || (system instanceof ServesOneApplication && clientShapes.contains(parts[1] + "-client"));
         if (!onClients && !kind.possibleOn(system)) {
             throw Words.unknown(
                     "--faults", "fault of " + system.name(), name, Faults.namesOn(system, Faults.available(system)));

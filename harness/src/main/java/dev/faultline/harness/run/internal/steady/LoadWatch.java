@@ -5,6 +5,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -124,7 +125,8 @@ public final class LoadWatch {
         return service(succeeded.keySet(), since);
     }
 
-    public Service service(Collection<String> nodes, long since) {
+    public Service service(Collection<String> known, long since) {
+        Collection<String> nodes = succeeded.containsKey(UnknownNode.NAME) ? succeeded.keySet() : known;
         Predicate<Map<String, Long>> any =
                 latest -> nodes.stream().anyMatch(node -> latest.getOrDefault(node, -1L) >= since);
         if (!any.test(succeeded)) {

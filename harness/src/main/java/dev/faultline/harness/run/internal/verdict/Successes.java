@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -56,6 +57,6 @@ public final class Successes {
     Stream<Operation> within(long from, long to, Collection<String> nodes) {
         return completed(from, to)
                 .filter(operation -> operation.invokedAt() >= from)
-                .filter(operation -> operation.node() == null || nodes.contains(operation.node()));
+                .filter(operation -> UnknownNode.is(operation.node()) || nodes.contains(operation.node()));
     }
 }

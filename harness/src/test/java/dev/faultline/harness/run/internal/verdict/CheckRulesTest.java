@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.junit.internal.LambdaLoad;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.VerdictRecord;
@@ -24,6 +25,8 @@ import dev.faultline.harness.store.internal.Symptoms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -185,13 +188,62 @@ class CheckRulesTest {
 
     @Test
     void a_container_that_the_application_never_uses_again_was_not_checked() throws IOException {
-        var traffic = new ContainerTraffic(List.of(
-                new Sample("n1", 0, 20 * SECOND, 99, false),
-                new Sample("n2", 0, 4 * SECOND, 99, false),
-                new Sample("n3", 0, 20 * SECOND, 99, false)));
+        var traffic = new ContainerTraffic(
+                List.of(
+                        new Sample("n1", 0, 20 * SECOND, 99, false),
+                        new Sample("n2", 0, 4 * SECOND, 99, false),
+                        new Sample("n3", 0, 20 * SECOND, 99, false)),
+                Map.of(),
+                Map.of());
         assertThat(new EditedRun().file(traffic::write).verdict(directory).notChecked())
                 .filteredOn(phrase -> phrase.startsWith("the recovery of"))
                 .containsExactly("the recovery of n2 (your application sent it nothing after the faults)");
+    }
+
+    /** The application sends five packets a second to each node that it uses. The fault hits n3. */
+    @ParameterizedTest
+    @CsvSource({
+        "n1 n2 n3, 1, '', valid",
+        "n1 n2 n3, 6, '', unknown load-missed-fault",
+        "n2, 1, '', unknown load-missed-fault",
+        "n2, 1, n2, valid",
+        "n2, 6, n2, unknown load-missed-fault",
+        "n2, 1, n1, unknown load-missed-fault"
+    })
+    void a_fault_needs_more_than_heartbeats_from_the_application_or_data_from_a_peer_that_gets_more(
+            String used, double idleRate, String sender, String expected) throws IOException {
+        Function<String, List<Sample>> to = nodes -> Stream.of(nodes.split(" "))
+                .map(node -> new Sample(node, 0, 20 * SECOND, 100, false))
+                .toList();
+        var traffic = new ContainerTraffic(
+                to.apply(used),
+                Map.of(sender, to.apply("n1 n3")),
+                Map.of("n1", idleRate, "n2", idleRate, "n3", idleRate));
+
+        assertThat(codes(new EditedRun().file(traffic::write))).isEqualTo(expected);
+    }
+
+    /** A check runs from 4 to 5 s, and may explain four packets. */
+    @ParameterizedTest
+    @CsvSource({"0, 2, 99, false", "2, 3, 1, true", "7, 9, 99, false", "4, 5, 4, false", "4, 5, 5, true"})
+    void only_the_applications_own_packets_around_a_fault_count(long from, long to, long packets, boolean met)
+            throws IOException {
+        var traffic = new ContainerTraffic(
+                List.of(new Sample("n3", from * SECOND, to * SECOND, packets, false)), Map.of(), Map.of());
+
+        assertThat(codes(withCheck(When.ALWAYS, "LOAD TRUE 4, FINAL TRUE 21").file(traffic::write)))
+                .isEqualTo(met ? "valid" : "unknown load-missed-fault");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FALSE, TRUE, 0", "TRUE, TRUE, 1", "FALSE, FALSE, 1"})
+    void a_lambda_did_work_only_if_a_check_turned_true(String before, String later, int doubts) throws IOException {
+        StoredRun stored = withCheck(When.SOMETIMES, "BEFORE " + before + " 0, LOAD " + later + " 4")
+                .store(directory);
+        var ofLambda =
+                new StoredRun(stored.system(), new LambdaLoad(), stored.options(), stored.folder(), Long.MAX_VALUE);
+
+        assertThat(ApplicationRules.didWork(ofLambda)).hasSize(doubts).allMatch(Result.Doubt.class::isInstance);
     }
 
     @Test

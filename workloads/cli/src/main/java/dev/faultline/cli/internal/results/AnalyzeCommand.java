@@ -6,6 +6,8 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.junit.internal.AttachedCluster;
+import dev.faultline.harness.junit.internal.LambdaLoad;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
@@ -77,10 +79,14 @@ public final class AnalyzeCommand implements Callable<Integer> {
     /** What it takes to check a stored run again. */
     record Parts(SystemUnderTest system, Workload<?> workload, Options options) {
         static Parts of(RunFolder folder, TestRecord test, ClassPathOption known) {
-            SystemUnderTest system = Files.exists(folder.system())
-                    ? RecordedSystem.of(test)
-                    : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
-            Workload<?> workload = Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
+            SystemUnderTest system =
+                    Files.exists(folder.system()) || test.provider().equals(AttachedCluster.NAME)
+                            ? RecordedSystem.of(test)
+                            : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
+            Workload<?> lambda = new LambdaLoad();
+            Workload<?> workload = test.workload().equals(lambda.name())
+                    ? known.workloads().getOrDefault(lambda.name(), lambda)
+                    : Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
             return new Parts(system, workload, AnalyzeCommand.options(test, system, workload));
         }
     }

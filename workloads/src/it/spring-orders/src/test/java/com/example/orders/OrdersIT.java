@@ -1,8 +1,6 @@
 package com.example.orders;
 
-import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.junit.ChaosContainers;
-import dev.faultline.workloads.set.GrowOnlySet;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -25,6 +23,6 @@ class OrdersIT {
 
     @Test
     void everyOrderIsStoredOnce() throws Exception {
-        chaos.test(new GrowOnlySet(), Sets.of(orders::place, orders::ids)).run();
+        chaos.set(orders::place, orders::ids).run();
     }
 }
