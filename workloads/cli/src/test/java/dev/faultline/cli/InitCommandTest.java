@@ -180,4 +180,33 @@ class InitCommandTest {
         assertThat(ended.code()).isEqualTo(ExitCode.BAD_ARGUMENTS);
         assertThat(ended.err()).singleElement().asString().startsWith("--java: cannot create the directory " + file);
     }
+
+    @Test
+    void an_option_without_its_hyphens_is_not_the_name_of_a_new_file() {
+        assertThat(Terminal.run("init", "observe").err())
+                .containsExactly("observe: there is no such file. Did you mean --observe?");
+    }
+
+    @Test
+    void a_key_of_a_test_that_is_added_to_the_section_is_sent_to_its_place() throws IOException {
+        Path file = initialized("compose.yaml", "services: {db: {image: redis}}");
+        Files.writeString(file, Files.readString(file) + "  workload: set\n");
+
+        assertThat(Terminal.run("run", file.toString(), "--dry-run").err())
+                .singleElement(STRING)
+                .contains("x-faultline.workload: belongs to a test");
+    }
+
+    @Test
+    void no_example_hides_a_compose_file_of_another_usual_name() throws Exception {
+        Path file = Files.writeString(folder.resolve("docker-compose.yml"), "services: {db: {image: redis}}");
+
+        Process init = new ProcessBuilder(Background.faultline("init"))
+                .directory(folder.toFile())
+                .start();
+
+        assertThat(init.waitFor()).isZero();
+        assertThat(file).content().contains("survives-crashes");
+        assertThat(folder.resolve("compose.yaml")).doesNotExist();
+    }
 }

@@ -94,6 +94,7 @@ record FaultlineSection(
                                 .wrong(
                                         ComposeFile.SECTION
                                                 + " is missing: it says how clients reach the system (./faultline init adds it to the file)"));
+        DeclaredTest.rejectKeysIn(section, KEYS);
         section.allow(KEYS);
         StatedGuarantees.of(section); // Every command rejects a mistake there, although only hunt uses it.
         DeclaredTest.allIn(section);

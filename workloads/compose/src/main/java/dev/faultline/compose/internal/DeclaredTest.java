@@ -37,12 +37,26 @@ public record DeclaredTest(
                 .toList();
     }
 
+    /** Rejects a key of a test, such as {@code faults}, that stands directly in the section and is none of its own keys. */
+    public static void rejectKeysIn(Setting section, Collection<String> own) {
+        for (Setting entry : section.entries()) {
+            String key = entry.name();
+            if (!own.contains(key) && (OF_SUBJECT.contains(key) || rows().containsKey(key))) {
+                throw entry.wrong("belongs to a test, as in tests: {my-test: {" + key + ": ...}}");
+            }
+        }
+    }
+
+    private static Map<String, dev.faultline.harness.run.internal.settings.Setting<?>> rows() {
+        return Words.byName(all(), row -> row.name().substring(2).replaceFirst("^(option|objective)$", "$1s"));
+    }
+
     private static DeclaredTest of(Setting test) {
         if (!test.name().matches("\\p{L}[\\p{L}\\d_-]{0,79}")) {
             throw test.wrong(
                     "a name must begin with a letter, and have at most 80 letters, digits, hyphens and underscores");
         }
-        var rows = Words.byName(all(), row -> row.name().substring(2).replaceFirst("^(option|objective)$", "$1s"));
+        var rows = rows();
         test.allow(Stream.of(OF_SUBJECT, rows.keySet(), List.of("env", "known"))
                 .flatMap(Collection::stream)
                 .toList());

@@ -16,13 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code faultline init}: writes the initial test configuration for the user's own system. */
 @Command(
@@ -42,7 +45,7 @@ public final class InitCommand implements Callable<Integer> {
             paramLabel = "FILE",
             defaultValue = "compose.yaml",
             description =
-                    "The Compose file, or a manifest, a directory of manifests or a Helm chart. Default: ${DEFAULT-VALUE}.")
+                    "The Compose file, or a manifest, a directory of manifests or a Helm chart. Default: this directory's Compose file.")
     Path file = Path.of("compose.yaml");
 
     @Option(
@@ -87,6 +90,10 @@ public final class InitCommand implements Callable<Integer> {
     @Mixin
     ClassPathOption classPath = new ClassPathOption();
 
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         classPath.load();
@@ -106,6 +113,7 @@ public final class InitCommand implements Callable<Integer> {
             System.out.print(Section.schema());
             return ExitCode.VALID;
         }
+        findFile();
         boolean manifests = SettingsDraft.appliesTo(file);
         kubernetes.validate(manifests, observe);
         if (manifests) {
@@ -127,6 +135,16 @@ public final class InitCommand implements Callable<Integer> {
                     + " starts the services, and replaces these guesses with what it sees");
         }
         return next(added, false);
+    }
+
+    /** For a missing file, the command writes an example, which must not stand in for the user's system by mistake. */
+    private void findFile() {
+        CommandSpec command = Objects.requireNonNull(spec);
+        if (!command.commandLine().getParseResult().hasMatchedPositional(0)) {
+            file = ComposeSystem.fileIn(Path.of("")).orElse(file);
+        } else if (!Files.exists(file) && command.optionsMap().containsKey("--" + file)) {
+            throw new IllegalArgumentException(file + ": there is no such file. Did you mean --" + file + "?");
+        }
     }
 
     /** @param tried whether the client of the section has succeeded on the running stack */
