@@ -130,7 +130,7 @@ public final class ChaosContainers {
 
     /**
      * Injects one fault, and returns when it is in effect. Faults can be nested, unless they need the same process or the
-     * same connections.
+     * same connections. The proof of a delay takes several times that delay, and needs a round trip within ten seconds.
      *
      * @param fault a kind with an optional shape and a target, such as {@code pause@db} or {@code slow:bandwidth@db}
      * @param fields its fields in a schedule, such as {@code latencyMillis=500} or {@code direction=replies}
