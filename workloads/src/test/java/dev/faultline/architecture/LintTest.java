@@ -75,6 +75,17 @@ class LintTest {
     }
 
     @Test
+    void the_script_of_a_page_needs_types_and_must_not_build_markup_from_strings() throws Exception {
+        write(".ci/eslint.config.cjs", Files.readString(Path.of("../.ci/eslint.config.cjs")));
+        write("harness/src/main/page.js", "export function show(words) {\n  document.body.innerHTML = words;\n}\n");
+
+        Result result = lintWith("eslint, tsc");
+
+        assertThat(result.exit()).isOne();
+        assertThat(result.output()).contains("no-restricted-properties", "implicitly has an 'any' type");
+    }
+
+    @Test
     void new_clojure_goes_to_clj_kondo_whose_findings_fail_the_run() throws Exception {
         write("old.clj", "(inc)\n");
         write("new.clj", "(inc)\n");

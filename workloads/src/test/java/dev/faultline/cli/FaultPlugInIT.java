@@ -207,7 +207,7 @@ class FaultPlugInIT {
         Files.delete(latest().report());
 
         ends(run("report latest"), 0, "report: ");
-        assertThat(Files.readString(latest().report())).isEqualTo(page).contains("<em>partition</em>");
+        assertThat(Files.readString(latest().report())).isEqualTo(page).contains("\"label\":\"partition\"");
     }
 
     @Test

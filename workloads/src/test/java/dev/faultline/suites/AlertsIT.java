@@ -73,7 +73,7 @@ class AlertsIT {
         assertThat(run.output())
                 .contains("Sound{instance=\"n2:2379\", job=\"etcd\"} fired after", "did not raise WrongLabel")
                 .containsPattern("warning: TooSlow \\(for: 300 s.* may never fire");
-        assertThat(run.folder().report()).content().contains("id=\"alerts\"", "data-plot=\"up\"");
+        assertThat(run.folder().report()).content().contains("id=\"alerts\"", "{\"name\":\"up\",\"unit\"");
     }
 
     @Test

@@ -67,7 +67,7 @@ class OwnChecksIT {
                 .flatExtracting(ClaimRecord::seenToFail)
                 .containsExactly("no double charge");
         assertThat(Symptoms.of(broken.verdict())).containsExactly("checks: \"no double charge\"");
-        assertThat(broken.folder().report()).content().contains("class=\"at to cf\"", "traffic of shoppers");
+        assertThat(broken.folder().report()).content().contains("\"label\":\"check false", "traffic of shoppers");
         String stored = Files.readString(CheckRecord.in(broken.folder()));
         assertThat(Terminal.run("analyze", broken.folder().path().toString()).code())
                 .isEqualTo(1);

@@ -31,9 +31,7 @@ final class Answer {
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /** The policy for the live page, which polls this server for the run's status. */
-    static final String LIVE_PAGE =
-            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
-                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    static final String LIVE_PAGE = OWN_PAGE + "; connect-src 'self'";
 
     /** The policy for files that a system under test may have written. */
     static final String FOREIGN = "default-src 'none'; sandbox; frame-ancestors 'none'";

@@ -4,12 +4,12 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -29,12 +29,6 @@ final class Site implements HttpHandler {
     private static final String PLAIN = "text/plain; charset=utf-8";
     private static final String JSON_TYPE = "application/json";
     private static final int MOST_LIVE_RUNS = 64;
-
-    /** The content types of the live page's assets, including the style sheet that it shares with the report. */
-    private static final Map<String, String> ASSETS = Map.of(
-            "live.js", "text/javascript; charset=utf-8",
-            "live.css", "text/css; charset=utf-8",
-            "report.css", "text/css; charset=utf-8");
 
     private final Kept kept;
     private final boolean loopbackOnly;
@@ -89,16 +83,13 @@ final class Site implements HttpHandler {
         }
     }
 
-    /** Serves the index and the live page's assets. */
+    /** Serves the index. */
     private boolean page(List<String> names, Answer answer) throws IOException {
         if (names.size() != 1) {
             return false;
         }
         String name = names.get(0);
-        if (ASSETS.containsKey(name)) {
-            answer.bytes(ASSETS.get(name), Answer.FOREIGN, resource(name));
-            return true;
-        }
+
         Optional<byte[]> drawn = name.isEmpty() || name.endsWith(".html")
                 ? index.page(name.isEmpty() ? "index.html" : name)
                 : Optional.empty();
@@ -135,7 +126,12 @@ final class Site implements HttpHandler {
         if (Files.exists(new RunFolder(run.get()).report())) {
             answer.redirect(address(own + "report.html", "why"));
         } else if (own.equals("/" + String.join("/", names))) {
-            answer.bytes(HTML, Answer.LIVE_PAGE, resource("live.html"));
+            answer.bytes(
+                    HTML,
+                    Answer.LIVE_PAGE,
+                    new LivePage(run.get(), live(run.get()).standing(clock.wall()))
+                            .render()
+                            .getBytes(StandardCharsets.UTF_8));
         } else {
             answer.redirect(address(own, null));
         }
@@ -168,16 +164,11 @@ final class Site implements HttpHandler {
         }
     }
 
-    private static String address(String path, @Nullable String fragment) {
+    static String address(String path, @Nullable String fragment) {
         try {
             return new URI(null, null, path, fragment).toASCIIString();
         } catch (URISyntaxException e) {
             throw new IllegalStateException("no address: " + path, e);
         }
-    }
-
-    private static byte[] resource(String name) {
-        String path = name.equals("report.css") ? "/dev/faultline/harness/report/report.css" : name;
-        return Resources.bytes(Site.class, path);
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status that the live page receives. Times are seconds since the first operation.
+ * The status of a run, for the live page and as JSON. Times are seconds since the first operation.
  *
  * @param state {@code running}, {@code judged}, or {@code ended} for a run that stopped without a verdict
  * @param phase describes the current activity

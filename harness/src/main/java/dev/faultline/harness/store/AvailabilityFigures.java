@@ -2,6 +2,8 @@ package dev.faultline.harness.store;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ public record AvailabilityFigures(
         Map<String, Uptime> levels,
         long outageBeforeFaults,
         @Nullable Map<String, LatencySummary> summaries,
-        @Nullable List<String> answers) {
+        @JsonSetter(nulls = Nulls.SET) @Nullable List<String> answers) {
     public AvailabilityFigures {
         requireNonNull(run, "run is missing");
         requireNonNull(latencyMillis, "latencyMillis is missing");

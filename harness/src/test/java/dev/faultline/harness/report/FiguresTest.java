@@ -2,8 +2,6 @@ package dev.faultline.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.report.chart.TimeAxis;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,20 +45,5 @@ class FiguresTest {
         assertThat(Figures.plain(0.25)).isEqualTo("0.25");
         assertThat(Figures.plain(-0.00001)).isEqualTo("0");
         assertThat(Figures.plain(1e7)).isEqualTo("10000000");
-    }
-
-    @Test
-    void ticks_are_round_and_cells_few() {
-        assertThat(TimeAxis.ticks(0, 30_000_000_000L, 8))
-                .isEqualTo(List.of(
-                        0L,
-                        5_000_000_000L,
-                        10_000_000_000L,
-                        15_000_000_000L,
-                        20_000_000_000L,
-                        25_000_000_000L,
-                        30_000_000_000L));
-        assertThat(TimeAxis.of(SyntheticRun.million()).cells()).isBetween(60, TimeAxis.MOST_CELLS);
-        assertThat(TimeAxis.of(SyntheticRun.empty()).cells()).isBetween(60, TimeAxis.MOST_CELLS);
     }
 }

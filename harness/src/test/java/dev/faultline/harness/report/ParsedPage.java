@@ -1,5 +1,8 @@
 package dev.faultline.harness.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,5 +78,17 @@ public final class ParsedPage {
             n += nodes(child);
         }
         return n;
+    }
+
+    /** The JSON from which the viewer draws. It is the page's last script element. */
+    public JsonNode data() throws IOException {
+        return new ObjectMapper().readTree(raw.get(raw.size() - 1));
+    }
+
+    /** The script elements that are not data. */
+    public List<Element> programs() {
+        return elements("script").stream()
+                .filter(script -> !script.getAttribute("type").equals("application/json"))
+                .toList();
     }
 }

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.checkers.history.HistoryWriter;
-import dev.faultline.harness.report.chart.TimeAxis;
 import dev.faultline.harness.report.page.Page;
+import dev.faultline.harness.report.page.TestName;
 import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.RunLabel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +49,10 @@ class StoredRunTest {
     void the_page_of_the_files_is_the_page_of_the_run() throws Exception {
         ParsedPage page = ParsedPage.of(Files.readString(Report.write(folder)));
         ParsedPage direct = ParsedPage.of(Page.render(SyntheticRun.invalid()));
-        for (String part : List.of("lanes", "timeline", "faults", "recovery")) {
+        for (String part : List.of("reason", "metrics", "faults", "recovery")) {
             assertThat(page.text(part)).isEqualTo(direct.text(part));
         }
+        assertThat(page.data().get("operations")).isEqualTo(direct.data().get("operations"));
         assertThat(page.text("logs"))
                 .contains("n5 lost leader n1")
                 .contains("INFO F2 inject")
@@ -70,15 +73,12 @@ class StoredRunTest {
                   {"fault": "F1", "from": 5000000000, "to": 7000000000},
                   {"fault": "F2", "before": true, "from": 9000000000, "to": 12000000000}]}""");
         ParsedPage page = ParsedPage.of(Files.readString(Report.write(folder)));
-        assertThat(page.text("verdict").replace('\u00a0', ' '))
+        assertThat(page.text("about").replace('\u00a0', ' '))
                 .contains(
                         "lowered to 50 op/s",
                         "20 s of load requested, extended to 26.00 s",
                         "1.00 s for a steady state at the start, 2.00 s for a failover during F1, 3.00 s for service before F2");
-        assertThat(page.elements("i"))
-                .filteredOn(mark -> mark.getAttribute("class").equals("at end"))
-                .extracting(mark -> mark.getAttribute("style"))
-                .containsExactly(TimeAxis.at(26_000_000_000L));
+        assertThat(page.data().get("loadEnd").asDouble()).isEqualTo(26);
     }
 
     @Test
@@ -91,11 +91,13 @@ class StoredRunTest {
             roles.append(List.of(new RoleChange(0, "n1", RoleChange.LEADER, 2L)));
         }
         ParsedPage page = ParsedPage.of(Files.readString(Report.write(folder)));
-        assertThat(page.text("timeline")).contains("host loadmax 0.75").contains("leader, term 2");
+        assertThat(page.data().toString()).contains("host load", ",0.75,").contains("leader, term 2");
         Files.writeString(folder.nodeMetrics(), "{\n{}\n");
         ParsedPage broken = ParsedPage.of(Files.readString(Report.write(folder)));
         assertThat(broken.text()).contains("node-metrics.jsonl could not be read: node-metrics.jsonl:1: ");
-        assertThat(broken.text("timeline")).contains("leader, term 2").contains("resourcesnot measured");
+        assertThat(broken.data().toString())
+                .contains("leader, term 2", "not measured")
+                .doesNotContain(",0.75,");
     }
 
     @Test
@@ -107,8 +109,9 @@ class StoredRunTest {
                     new NodeEvent(3_000_000_000L, "n2", "campaigns", null, 2L, null)));
         }
         String html = Files.readString(Report.write(folder));
-        assertThat(ParsedPage.of(html).text("timeline")).contains("Killing").doesNotContain("Scheduled", "campaigns");
-        assertThat(html).contains("Pod &lt;db-0&gt;");
+        assertThat(ParsedPage.of(html).data().get("rows").toString())
+                .contains("Killing", "Pod <db-0>")
+                .doesNotContain("Scheduled", "campaigns");
     }
 
     @Test
@@ -129,7 +132,7 @@ class StoredRunTest {
                 .contains("faults.json could not be read: the file is missing")
                 .contains("test.json could not be read")
                 .contains("✕ INVALID");
-        assertThat(page.text("timeline")).contains("latency");
+        assertThat(page.data().at("/operations/count").asInt()).isPositive();
     }
 
     @Test
@@ -147,5 +150,28 @@ class StoredRunTest {
         RunFolder empty = new RunFolder(Files.createDirectory(path.resolve("empty")));
         assertThat(ParsedPage.of(Files.readString(Report.write(empty))).text("why"))
                 .contains("No operation was recorded.");
+    }
+
+    @Test
+    void a_name_that_comes_after_the_report_gives_the_same_page_as_one_that_came_before() throws Exception {
+        RunLabel label = new RunLabel("keeps <$1> orders", null);
+        Report.write(folder);
+        TestName.addToReport(folder, label);
+        String renamed = Files.readString(folder.report());
+        Files.delete(folder.report());
+        Json.write(RunLabel.file(folder), label);
+
+        assertThat(ParsedPage.of(renamed).text("test")).isEqualTo(label.test());
+        assertThat(Files.readString(Report.write(folder))).isEqualTo(renamed);
+    }
+
+    @Test
+    void the_real_time_in_the_log_of_a_simulation_is_not_taken_for_simulated_time() throws Exception {
+        Files.writeString(folder.test(), Files.readString(folder.test()).replace("docker", "sim"));
+        Files.writeString(folder.logs("n5").resolve("etcd.log"), "2026-11-22 15:30:19.623 leads leads term 2\n");
+
+        assertThat(ParsedPage.of(Files.readString(Report.write(folder))).text("logs"))
+                .contains("8.500n5leads term 2")
+                .doesNotContain("F2 inject");
     }
 }

@@ -70,7 +70,7 @@ public final class SyntheticRun {
         return run(calls, test("serializable", "invalid"), faults(true), verdict, String.valueOf(first.key()));
     }
 
-    static RunData unproved() {
+    public static RunData unproved() {
         Calls calls = HistoryCalls.of(new SyntheticCluster(3, false, KEYS).run(30, 200));
         VerdictRecord verdict = new VerdictRecord(
                 "unknown",

@@ -19,9 +19,7 @@ import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.junit.ChaosAssertions;
 import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.report.chart.CellCounts;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.chart.TimeAxis;
 import dev.faultline.harness.report.fault.FaultImpact;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.RunReader;
@@ -123,11 +121,12 @@ class ServedLocallyTest {
     void the_report_shows_the_outage() {
         judge(Long.MAX_VALUE).withoutReport(folder);
         RunData run = RunReader.read(folder);
-        CellCounts tally = new CellCounts(run, TimeAxis.of(run));
 
-        assertThat(FaultImpact.of(run, FaultSpan.of(run, tally.axis).get(0)).ok())
-                .isZero();
-        assertThat(IntStream.range(0, tally.axis.cells()).map(tally::ok).sum()).isEqualTo(19);
+        assertThat(FaultImpact.of(run, FaultSpan.of(run).get(0)).ok()).isZero();
+        assertThat(IntStream.range(0, run.calls().size())
+                        .filter(run.servedLocally().negate()))
+                .filteredOn(call -> run.replies().apply(call).serves())
+                .hasSize(19);
     }
 
     @Test

@@ -118,23 +118,27 @@ class BrowserIT {
                         + data.wallText(cited.invokedAt()) + " ERROR <b>pool</b>\n" + "\tat Pool.take\n".repeat(9)
                         + "\tat Main.main\n");
         Report.write(run);
-        browser.open(server.address().resolve("/etcd-register/" + INVALID + "/report.html"));
+        browser.open(server.address().resolve("/etcd-register/" + INVALID + "/report.html#logs"));
+        browser.awaitTrue("document.querySelector('#logs-pane.open')");
 
         assertThat(browser.text(".log"))
                 .contains("peer is gone", "<b>pool</b>")
                 .doesNotContain("listening", "Main.main");
-        browser.click("#logs input");
+        browser.click("#logs-pane input");
         browser.type("LISTEN");
         assertThat(browser.text(".log")).contains("listening").doesNotContain("pool");
+        browser.click("#faults-tab");
         browser.click("[data-logs=f1]");
         assertThat(browser.text(".log")).contains("peer is gone").doesNotContain("listening");
-        browser.click("[data-logs=op" + cited.index() + "]");
+        browser.value("location.hash = 'op=" + cited.index() + "'");
+        browser.awaitTrue("document.querySelector('#detail button')");
+        browser.click("#detail [data-key^=Logs]");
         assertThat(browser.text(".log")).contains("pool").doesNotContain("peer is gone");
-        browser.click("#logs input");
+        browser.click("#logs-pane input");
         browser.type("main.main");
         assertThat(browser.text(".log")).contains("Main.main");
-        browser.click("[data-node=n5]");
-        assertThat(browser.text("#logs output")).isEqualTo("0 shown");
+        browser.click("[data-source=n5]");
+        assertThat(browser.text(".log")).doesNotContain("Main.main");
         URI link = URI.create(browser.value("document.querySelector('.files a[href*=n2]').href")
                 .asText());
         assertThat(link.toURL().openStream())
@@ -142,7 +146,7 @@ class BrowserIT {
     }
 
     @Test
-    void index_then_run_then_violation_then_a_moment() throws Exception {
+    void the_index_leads_to_the_violation_and_back() throws Exception {
         assertThat(browser.text("#totals")).contains("3 runs: 2 valid, 1 invalid");
         assertThat(browser.text("#pinned"))
                 .startsWith("Unexpected verdicts: 1\n")
@@ -154,29 +158,11 @@ class BrowserIT {
                 "location.pathname.endsWith('" + INVALID + "/report.html') && document.readyState === 'complete'");
         assertThat(hash()).isEqualTo("#why");
         assertThat(browser.text("#why")).contains("key");
-        browser.awaitTrue("Math.abs(document.querySelector('#why').getBoundingClientRect().top) < 200");
+        browser.awaitTrue("document.querySelector('#plot svg') && scrollY === 0");
         picturesOf("violation");
 
-        browser.value("document.querySelector('#stack .now').focus()");
-        browser.press("v");
-        double violation = moment();
-        browser.press("ArrowRight");
-        assertThat(moment()).isCloseTo(violation + 0.1, org.assertj.core.data.Offset.offset(0.002));
-        browser.press("Home");
-        assertThat(moment()).isZero();
-        browser.press("f");
-        assertThat(moment()).as("the edge of the first fault").isGreaterThan(0);
-        assertThat(browser.text("#stack .now")).contains("p50");
-        browser.press("Escape");
-        assertThat(browser.value("document.querySelector('#stack .cur').classList.contains('on')")
-                        .asBoolean())
-                .isFalse();
-    }
-
-    /** The moment that the address names. */
-    private double moment() {
-        assertThat(hash()).startsWith("#t=");
-        return Double.parseDouble(hash().substring(3));
+        browser.click("#verdict .about a");
+        browser.awaitTrue("location.pathname === '/index.html' && document.querySelector('#totals')");
     }
 
     private void picturesOf(String name) throws Exception {
@@ -192,17 +178,6 @@ class BrowserIT {
             }
         }
         browser.look(1280, 800, false);
-    }
-
-    @Test
-    void a_link_to_a_moment_shows_that_moment() {
-        URI moment = server.address().resolve("/etcd-register/" + INVALID + "/report.html#t=9.973");
-        browser.open(moment);
-        browser.awaitTrue("document.querySelector('#stack .cur').classList.contains('on')");
-        assertThat(browser.text("#stack .now")).contains("9.97 s");
-        assertThat(browser.value("document.querySelector('#stack .now').getAttribute('aria-valuenow')")
-                        .asText())
-                .isEqualTo("9.97");
     }
 
     @Test
@@ -247,23 +222,26 @@ class BrowserIT {
             String was = server.address().toString();
             browser.open(watched.address());
             browser.click("#rest .rs a");
-            browser.awaitTrue("document.querySelector('#phase')?.textContent === 'running'");
+            browser.awaitTrue("document.querySelector('#plot svg')");
             String first = browser.text("#ok");
             assertThat(first).matches("[\\d,]+").isNotEqualTo("0");
-            assertThat(browser.text("#time")).contains("run for 30.0 s");
+            assertThat(browser.text("#verdict")).contains("RUNNING").doesNotContain("UNKNOWN", "could not be read");
+            assertThat(browser.text("#time")).contains("of 30 s");
+            browser.click("[data-node=n1]");
 
             StoredRuns.faults(run);
             Files.writeString(run.log(), "F1 inject\n");
             Files.write(run.history(), lines.subList(half, lines.size()), StandardOpenOption.APPEND);
             browser.awaitTrue("document.querySelector('#ok').textContent !== '" + first + "'");
-            browser.awaitTrue("document.querySelectorAll('#rows tr').length === 2");
-            assertThat(browser.text("#rows")).contains("kill n1").contains("proved");
+            browser.awaitTrue("document.querySelectorAll('#plot [data-fault]').length === 2");
+            assertThat(browser.text("#f1")).contains("kill n1").contains("proved");
             assertThat(browser.text("#lines")).contains("F1 inject");
             picturesOf("live");
 
             StoredRuns.judged(run);
             browser.awaitTrue("location.pathname.endsWith('/report.html') && document.readyState === 'complete'");
             assertThat(browser.text("#why")).isNotEmpty();
+            assertThat(hash()).contains("node=n1");
             assertThat(browser.requests())
                     .allMatch(url -> url.startsWith(was)
                             || url.startsWith(watched.address().toString())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.harness.internal.Resources;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -127,6 +128,7 @@ final class Chromium implements AutoCloseable {
     void awaitTrue(String expression) {
         await(expression)
                 .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .until(() -> value("!!(" + expression + ")").asBoolean());
     }
@@ -151,6 +153,32 @@ final class Chromium implements AutoCloseable {
                             "clickCount",
                             1));
         }
+    }
+
+    /** Drags the mouse from an element's left edge to its right edge. */
+    void dragAcross(String selector) {
+        JsonNode box = value("document.querySelector('" + selector + "').getBoundingClientRect().toJSON()");
+        for (String type : List.of("mousePressed", "mouseMoved", "mouseReleased")) {
+            double x = box.get(type.equals("mousePressed") ? "left" : "right").asDouble();
+            double y = box.get("bottom").asDouble();
+            call("Input.dispatchMouseEvent", Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", 1));
+        }
+    }
+
+    /** Calls a method of the DevTools protocol. */
+    void call(String method, Map<String, ?> parameters) {
+        tools.call(method, parameters);
+    }
+
+    /** The serious and critical findings of axe-core within an element. */
+    JsonNode seriousAccessibilityProblems(String selector) {
+        if (!value("'axe' in window").asBoolean()) {
+            value(Resources.text(Chromium.class, "/axe.min.js") + ";0");
+        }
+        return value("""
+                axe.run('%s', {resultTypes: ['violations'], preload: false}).then(found => found.violations
+                  .filter(rule => ['serious', 'critical'].includes(rule.impact))
+                  .map(rule => `${rule.id}: ${rule.nodes[0].html} ${rule.nodes[0].failureSummary}`))""".formatted(selector));
     }
 
     /** A key by the name that pages know it by. */

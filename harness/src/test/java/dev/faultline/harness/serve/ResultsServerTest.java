@@ -96,7 +96,7 @@ class ResultsServerTest {
 
     @Test
     void every_answer_forbids_what_no_page_needs() throws Exception {
-        for (String path : new String[] {"/", RUN + "/report.html", RUN + "/history.edn", "/nothing", "/live.js"}) {
+        for (String path : new String[] {"/", RUN + "/report.html", RUN + "/history.edn", "/nothing"}) {
             Reply reply = get(path);
             assertThat(reply.header("content-security-policy"))
                     .as(path)

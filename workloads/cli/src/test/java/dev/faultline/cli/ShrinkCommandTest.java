@@ -92,7 +92,9 @@ class ShrinkCommandTest {
 
     @Test
     void what_is_left_is_a_run_as_any_other() throws IOException {
-        assertThat(small.report()).exists();
+        assertThat(small.report())
+                .content()
+                .containsPattern("Shrunk to .* from <a href=\"./../[^\"]+/report.html\">a run with [\\d,]{3,}");
         assertThat(small.story()).exists();
         assertThat(in(results, "replay", small.path().toString()).run().out())
                 .last()

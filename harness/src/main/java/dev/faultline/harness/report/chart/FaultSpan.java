@@ -9,18 +9,19 @@ import java.util.List;
 /**
  * A fault on the time axis, in nanoseconds.
  *
- * @param id the anchor of its row in the fault table
+ * @param id the anchor of its card
  * @param from the start of the injection
- * @param to when its heal was confirmed, or the end of the axis
+ * @param to when its heal was confirmed, or the end of the run
  * @param provedFrom the start of the proved period; equal to {@code to} if it is not proved
  */
 public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to, long provedFrom, long provedTo) {
 
-    public static List<FaultSpan> of(RunData run, TimeAxis axis) {
+    public static List<FaultSpan> of(RunData run) {
+        long end = run.end();
         List<FaultSpan> spans = new ArrayList<>();
         for (FaultsRecord.Window fault : run.faults().faults()) {
             long from = fault.injectStart();
-            long to = Math.max(from, fault.healEnd() == null ? axis.end() : fault.healEnd());
+            long to = Math.max(from, fault.healEnd() == null ? end : fault.healEnd());
             FaultsRecord.Proof proof = fault.proof();
             long provedFrom = proof != null && proof.proved() ? Math.min(to, Math.max(from, proof.from())) : to;
             long provedTo = proof != null && proof.proved() ? Math.min(to, Math.max(provedFrom, proof.to())) : to;
@@ -44,23 +45,6 @@ public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to
 
     public boolean covers(long nanos) {
         return nanos >= from && nanos <= to;
-    }
-
-    /**
-     * For a partition, returns the nodes on the sides without a majority.
-     *
-     * @param node selects the side if no majority is known
-     */
-    public List<String> cutOff(String node) {
-        if (fault.sides().size() < 2) {
-            return List.of();
-        }
-        return fault.sides().stream()
-                .filter(side -> fault.majority().isEmpty()
-                        ? side.contains(node)
-                        : side.stream().noneMatch(fault.majority()::contains))
-                .flatMap(List::stream)
-                .toList();
     }
 
     /** {@code F2 cut n3 | n1 n2 n4 n5}. */

@@ -1,4 +1,4 @@
-/** The timeline charts: their shared time axis, the counts in each cell of it, and the rows. */
+/** The data from which the viewer's script draws the timeline and the charts. {@code viewer/run.js} has the same types. */
 @NullMarked
 package dev.faultline.harness.report.chart;
 

@@ -66,7 +66,7 @@ final class ElectionTable {
     }
 
     private void row(Html html, OfFault fault) {
-        html.open("tr")
+        html.open("tr", "data-faults", fault.fault())
                 .open("td", "data-l", "fault")
                 .leaf("b", Shown.cut(fault.fault(), NODE_CHARS))
                 .close();

@@ -55,7 +55,7 @@ public final class LevelTable {
                 "q small");
     }
 
-    /** On the first screen: {@code ONE: not regular}. */
+    /** Among the facts about the run: {@code ONE: not regular}. */
     public void facts(Html html) {
         if (judged) {
             html.leaf("dt", "By level").open("dd");

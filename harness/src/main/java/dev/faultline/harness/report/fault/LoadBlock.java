@@ -59,7 +59,7 @@ public final class LoadBlock {
         long all = load.done().values().stream().mapToLong(tasks -> tasks).sum();
         html.open("table", "class", "ld").open("thead").open("tr").leaf("th", "node");
         html.leaf("th", "tasks done", "class", "n")
-                .leaf("th", "")
+                .leaf("th", "share")
                 .close()
                 .close()
                 .open("tbody");

@@ -45,7 +45,7 @@ public final class ObjectiveTable {
         html.close().close();
     }
 
-    /** On the first screen: {@code ✓ recovery<10s: 1.20 s}. */
+    /** Among the facts about the run: {@code ✓ recovery<10s: 1.20 s}. */
     public void facts(Html html) {
         List<Outcome> objectives = run.metrics().objectives();
         if (objectives.isEmpty()) {

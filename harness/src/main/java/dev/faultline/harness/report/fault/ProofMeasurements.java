@@ -7,74 +7,48 @@ import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
-import java.util.List;
 import java.util.Map;
 
-/**
- * Shows each fault's measurements in a collapsible section. The first matrix and all unproved faults start expanded.
- */
+/** Shows the measurements in the faults' cards, until they would make the page too large. */
 final class ProofMeasurements {
-    private static final int MOST_FAULTS = 12;
+    private static final int FAULTS_MAX = 12;
+
     /** Cells of all matrices together. */
-    private static final int MOST_CELLS = 1200;
+    private static final int CELLS_MAX = 1200;
 
-    private final List<FaultSpan> faults;
     private final RunData run;
+    private int faults;
+    private int cells;
 
-    ProofMeasurements(List<FaultSpan> faults, RunData run) {
+    ProofMeasurements(RunData run) {
         this.run = run;
-        this.faults = faults;
     }
 
-    void draw(Html html) {
-        List<FaultSpan> measured = faults.stream()
-                .filter(f -> f.fault().proof() != null
-                        && !f.fault().proof().measurements().isEmpty())
-                .toList();
-        int cells = 0;
-        boolean unfolded = false;
-        int drawn = 0;
-        for (FaultSpan span : measured) {
-            FaultsRecord.Proof proof = span.fault().proof();
-            Map<?, ?> datagrams =
-                    proof != null && proof.measurements().get("datagrams") instanceof Map<?, ?> map ? map : Map.of();
-            cells += datagrams.size();
-            if (proof == null || drawn == MOST_FAULTS || cells > MOST_CELLS) {
-                break;
-            }
-            drawn++;
-            open(html, span, proof, !span.proved() || (!unfolded && !datagrams.isEmpty()));
-            unfolded |= !datagrams.isEmpty();
-            if (!datagrams.isEmpty()) {
-                new DatagramMatrix(span.fault(), datagrams, run).draw(html);
-            }
-            others(html, proof.measurements());
-            html.close().close();
+    void draw(Html html, FaultSpan span) {
+        FaultsRecord.Proof proof = span.fault().proof();
+        if (proof == null || proof.measurements().isEmpty()) {
+            return;
         }
-        if (drawn < measured.size()) {
-            html.leaf(
-                    "p",
-                    "Showing the measurements of " + Figures.ratio(drawn, measured.size())
-                            + " faults; all are in faults.json.",
-                    "class",
-                    "q small");
+        Map<?, ?> datagrams = proof.measurements().get("datagrams") instanceof Map<?, ?> map ? map : Map.of();
+        faults++;
+        cells += datagrams.size();
+        if (faults > FAULTS_MAX || cells > CELLS_MAX) {
+            html.leaf("p", "Its measurements are in faults.json.", "class", "q");
+            return;
         }
-    }
-
-    private static void open(Html html, FaultSpan span, FaultsRecord.Proof proof, boolean unfold) {
-        html.open("details", unfold ? new String[] {"open", "open"} : new String[0]);
-        html.open("summary").text(Shown.value(span.fault().name()) + ", evidence: " + Shown.cut(proof.method(), 160));
-        html.leaf("span", span.proved() ? Figures.range(span.provedFrom(), span.provedTo()) + " s" : "not proved");
-        html.close().open("div");
-    }
-
-    private void others(Html html, Map<String, Object> measurements) {
-        KeyValues values = new KeyValues();
-        measurements.forEach((name, value) -> {
+        if (!datagrams.isEmpty()) {
+            new DatagramMatrix(span.fault(), datagrams, run).draw(html);
+        }
+        html.open("details", span.proved() ? new String[0] : new String[] {"open", "open"});
+        html.leaf("summary", "Measured by: " + Shown.cut(proof.method(), 160));
+        KeyValues values = new KeyValues()
+                .add("proved (s)", span.proved() ? Figures.range(span.provedFrom(), span.provedTo()) : "never");
+        proof.measurements().forEach((name, value) -> {
             if (!name.equals("datagrams")) {
                 values.add(run.names().in(name), String.valueOf(value));
             }
         });
         values.draw(html);
+        html.close();
     }
 }

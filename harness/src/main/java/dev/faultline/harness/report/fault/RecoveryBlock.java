@@ -57,7 +57,7 @@ public final class RecoveryBlock {
         html.open("section", "id", "recovery").leaf("h2", "Recovery");
         html.leaf("p", sentence());
         run.faults().incidents().forEach(i -> html.leaf("p", "Unplanned event: " + Shown.cut(i, 300), "class", "gap"));
-        new ObjectiveTable(run).draw(html);
+
         if (!faults.isEmpty()) {
             html.leaf("h3", "Impact of each fault");
             table(html);
@@ -100,7 +100,12 @@ public final class RecoveryBlock {
         }
         html.close().close().open("tbody");
         for (Episode episode : shown()) {
-            html.open("tr")
+            html.open(
+                            "tr",
+                            "data-faults",
+                            episode.faults().stream()
+                                    .map(FaultsRecord.Window::name)
+                                    .collect(Collectors.joining(" ")))
                     .open("td", "data-l", "fault")
                     .leaf("b", Shown.cut(episode.label() + " " + episode.summary(), 100))
                     .close();

@@ -52,7 +52,8 @@ final class SidesTable {
         }
         html.leaf("h3", "What each side of a partition served");
         for (int i = 0; i < Math.min(MOST_FAULTS, parted.size()); i++) {
-            partition(html, parted.get(i), i < OPEN);
+            partition(html.open("div", "data-faults", parted.get(i).fault().name()), parted.get(i), i < OPEN);
+            html.close();
         }
         html.leaf(
                 "p",

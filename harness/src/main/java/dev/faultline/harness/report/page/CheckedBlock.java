@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** For a valid run, shows what was checked and how much load each fault met. */
+/** For a run without a violation, shows what was checked and how much load each fault met. */
 final class CheckedBlock {
     private static final int MOST_FAULTS = 20;
 
@@ -43,7 +43,7 @@ final class CheckedBlock {
     }
 
     void draw(Html html) {
-        html.open("section", "id", "why").leaf("h2", "What was checked");
+        html.open("div", "id", "checked").leaf("h2", "What was checked");
         int keys = run.calls().keys().size();
         html.leaf(
                 "p",
@@ -63,7 +63,15 @@ final class CheckedBlock {
                     .leaf("span", PURPOSES.getOrDefault(f.checker(), ""), "class", "q")
                     .close();
             html.leaf("td", Shown.cut(found(f), 300), "data-l", "found");
-            html.leaf("td", sign.text(), "class", sign.cssClass() + " n", "data-l", "verdict")
+            // If the run is not valid, a passing checker must not look like an overall pass.
+            boolean muted = sign == VerdictSign.VALID && !run.valid();
+            html.leaf(
+                            "td",
+                            muted ? f.verdict() : sign.text(),
+                            "class",
+                            (muted ? "q" : sign.cssClass()) + " n",
+                            "data-l",
+                            "verdict")
                     .close();
         });
         for (FaultSpan span : faults.subList(0, Math.min(MOST_FAULTS, faults.size()))) {

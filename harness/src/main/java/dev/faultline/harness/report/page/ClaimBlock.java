@@ -1,33 +1,145 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.ClaimRecord;
+import dev.faultline.harness.store.ClaimRecord.State;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The section that lists the verdict's claims, each with its evidence or with what it lacks. */
-record ClaimBlock(List<ClaimRecord> claims) {
+/** The verdict's claims, each with its evidence or with what it lacks. Runs of release 0.5 and older have none. */
+record ClaimBlock(RunData run, List<FaultSpan> faults) {
+    private static final int PERIODS_MAX = 100;
+
+    /** By a claim's code. */
+    private static final Map<String, Topic> TOPICS = Map.of(
+            "data", new Topic("Data guarantee", "#operations-pane"),
+            "healthy-start", new Topic("Healthy start", "#operations-pane"),
+            "faults", new Topic("Faults took effect", "#faults"),
+            "service", new Topic("Served during faults", "#recovery"),
+            "no-crash", new Topic("No crash", "#logs"),
+            "recovery", new Topic("Back to normal", "#operations-pane"),
+            "checks", new Topic("Your checks", "#all"),
+            "objectives", new Topic("Objectives", "#metrics"));
+
+    /** A claim's short name, and the anchor of its evidence. */
+    private record Topic(String name, String anchor) {}
+
+    private record Period(long from, long to) {}
+
     void draw(Html html) {
-        html.open("section", "id", "claims").leaf("h2", "Claims");
-        html.open("table", "class", "stackable").open("tbody");
-        for (ClaimRecord claim : claims) {
-            switch (claim.state()) {
-                case SHOWN -> row(html, claim, claim.evidence(), "good");
-                case VIOLATED -> row(html, claim, claim.problems(), "bad");
-                case NOT_SHOWN -> row(html, claim, claim.problems(), "unsure");
-                case NOT_CHECKED ->
-                    row(html, claim, claim.notChecked().stream().limit(1).toList(), "q");
-            }
+        if (run.verdict().claims().isEmpty()) {
+            return;
         }
-        html.close().close().close();
+        long end = Math.max(1, run.end());
+        html.open("div", "id", "claims")
+                .open("h2")
+                .text("What this run shows ")
+                .leaf("span", "the time that a claim is about")
+                .close();
+        for (ClaimRecord claim : run.verdict().claims()) {
+            List<Period> periods = claim.state() == State.NOT_CHECKED ? List.of() : periods(claim.code(), end);
+            List<String> link = new ArrayList<>(List.of(
+                    "id",
+                    "claim-" + claim.code(),
+                    "class",
+                    "claim " + look(claim),
+                    "href",
+                    topic(claim).anchor()));
+            if (periods.size() == 1 && !periods.get(0).equals(new Period(0, end))) {
+                link.addAll(List.of(
+                        "data-from",
+                        Figures.plain(periods.get(0).from() / 1e9),
+                        "data-to",
+                        Figures.plain(periods.get(0).to() / 1e9)));
+            }
+            mark(html.open("a", link.toArray(String[]::new)), claim)
+                    .leaf("em", claim.state().words());
+            html.open("span")
+                    .leaf("b", Prose.sentence(claim.statement()))
+                    .text(" ")
+                    .leaf("span", reasons(claim), "class", "q")
+                    .close();
+            html.open("span", "class", "periods");
+            periods.forEach(period -> html.leaf(
+                    "i",
+                    "",
+                    "style",
+                    "left:" + Figures.percent(100.0 * period.from() / end) + ";width:"
+                            + Figures.percent(100.0 * (period.to() - period.from()) / end)));
+            html.close().close();
+        }
+        html.close();
     }
 
-    private static void row(Html html, ClaimRecord claim, List<String> reasons, String cssClass) {
-        String why = reasons.stream().map(Prose::sentence).collect(Collectors.joining(" "));
-        html.open("tr").leaf("td", claim.state().words(), "class", cssClass + " n", "data-l", "state");
-        html.leaf("td", Prose.sentence(claim.statement()), "data-l", "claim");
-        html.leaf("td", Shown.cut(why, 400), "data-l", "why").close();
+    /** One line that stays in sight below a picture, and links to the full claims. */
+    void drawSummary(Html html) {
+        html.open("nav", "class", "claim-summary scripted", "aria-label", "Claims");
+        for (ClaimRecord claim : run.verdict().claims()) {
+            mark(html.open("a", "href", "#claim-" + claim.code(), "class", look(claim)), claim);
+            html.text(topic(claim).name()
+                            + (claim.state() == State.SHOWN
+                                    ? ""
+                                    : ": " + claim.state().words()))
+                    .close();
+        }
+        html.close();
+    }
+
+    private List<Period> periods(String code, long end) {
+        return switch (code) {
+            case "healthy-start" ->
+                List.of(new Period(
+                        0, faults.stream().mapToLong(FaultSpan::from).min().orElse(end)));
+            case "recovery" ->
+                List.of(new Period(
+                        faults.stream().mapToLong(FaultSpan::to).max().orElse(0), end));
+            case "faults", "service" ->
+                faults.size() > PERIODS_MAX
+                        ? List.of(new Period(
+                                faults.get(0).from(),
+                                faults.get(faults.size() - 1).to()))
+                        : faults.stream()
+                                .map(fault -> new Period(fault.from(), fault.to()))
+                                .toList();
+            default -> List.of(new Period(0, end));
+        };
+    }
+
+    private static Topic topic(ClaimRecord claim) {
+        return TOPICS.getOrDefault(claim.code(), new Topic(claim.statement(), "#all"));
+    }
+
+    private static String reasons(ClaimRecord claim) {
+        Stream<String> reasons = switch (claim.state()) {
+            case SHOWN -> claim.evidence().stream();
+            case VIOLATED, NOT_SHOWN -> claim.problems().stream();
+            case NOT_CHECKED -> claim.notChecked().stream().limit(1);
+        };
+        return Shown.cut(reasons.map(Prose::sentence).collect(Collectors.joining(" ")), 600);
+    }
+
+    private static String look(ClaimRecord claim) {
+        return switch (claim.state()) {
+            case SHOWN -> "valid";
+            case VIOLATED -> "invalid";
+            case NOT_SHOWN -> "unknown";
+            case NOT_CHECKED -> "not-checked";
+        };
+    }
+
+    private static Html mark(Html html, ClaimRecord claim) {
+        String glyph = claim.state() == State.NOT_CHECKED
+                ? Figures.DASH
+                : VerdictSign.of(look(claim)).glyph();
+        return html.leaf("i", glyph, "class", "claim-mark", "aria-hidden", "true");
     }
 }

@@ -30,14 +30,18 @@ final class DetailsBlock {
 
     void draw(Html html) {
         html.open("section", "id", "all").leaf("h2", "Details");
-        keys(html);
-        errors(html);
-        nodes(html);
         options(html);
         environment(html);
         checkers(html);
         files(html);
         html.close();
+    }
+
+    /** The details that belong to the metrics. */
+    void drawMeasurements(Html html) {
+        errors(html);
+        keys(html);
+        nodes(html);
     }
 
     private static void fold(Html html, String name, String fact) {
@@ -88,11 +92,7 @@ final class DetailsBlock {
             for (long n : counts[k]) {
                 html.leaf("td", Figures.count(n), "class", "n");
             }
-            html.leaf(
-                            "td",
-                            bad.contains(name) ? "✕ shown above" : Figures.DASH,
-                            "class",
-                            bad.contains(name) ? "bad" : "")
+            html.leaf("td", bad.contains(name) ? "✕ yes" : Figures.DASH, "class", bad.contains(name) ? "bad" : "")
                     .close();
         }
         html.close().close().close();

@@ -5,108 +5,101 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.chart.TimeAxis;
-import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.CitedRequest;
+import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.violation.Why;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * Shows the chosen log lines, merged by time, with filters and links to the files. Each row lists in {@code data-in} the
- * filters that it belongs to. The filter of an operation or a fault also takes the rows of its period.
- *
- * @param violation the time of the first violation in nanoseconds
+ * Shows the chosen log lines, merged by time with the faults and violations, and links to the files. Each line lists in
+ * {@code data-in} the viewer's filters that it passes, and the operations that it names.
  */
-record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
+record LogBlock(RunData run, List<FaultSpan> faults, List<Why.Marker> violations) {
     private static final int FAULTS_MAX = 60;
     private static final int FILES_MAX = 100;
     private static final int OPEN_LINES = 6;
-    private static final long AROUND_OPERATION = 250_000_000L;
-    private static final long AFTER_FAULT = 2_000_000_000L;
+
+    /** A simulated node logs an event's kind before its description, which may begin with the same word. */
+    private static final Pattern REPEATED_KIND = Pattern.compile("^([a-z-]+ )\\1");
+
+    private record Landmark(long at, String look, String source, String text) {}
 
     void draw(Html html) {
         List<LogLine> lines = run.excerpt().lines();
         html.open("section", "id", "logs").leaf("h2", "Logs");
-        if (lines.isEmpty()) {
-            html.leaf("p", "No log was collected from the nodes.");
-        } else {
-            html.leaf("p", introduction(lines));
-            filters(html, lines);
-            html.open("div", "class", "log", "tabindex", "0", "role", "group", "aria-label", "Log lines");
-            Set<String> warned = new HashSet<>();
-            long split = violation.orElse(Long.MAX_VALUE);
-            lines.stream().filter(line -> line.at() <= split).forEach(line -> row(html, line, warned));
-            violation.ifPresent(
-                    at -> html.open("div", "class", "x", "data-t", TimeAxis.seconds(at), "data-in", "notable")
-                            .leaf("span", Figures.moment(at))
-                            .leaf("span", "✕")
-                            .leaf("span", "The violation")
-                            .close());
-            lines.stream().filter(line -> line.at() > split).forEach(line -> row(html, line, warned));
-            html.close();
+        html.open(
+                "div",
+                "class",
+                lineCount(lines) < run.excerpt().total() ? "log partial" : "log",
+                "tabindex",
+                "0",
+                "role",
+                "group",
+                "aria-label",
+                "Log lines");
+        Set<String> warned = new HashSet<>();
+        int next = 0;
+        for (Landmark landmark : landmarks()) {
+            while (next < lines.size() && lines.get(next).at() < landmark.at()) {
+                row(html, lines.get(next++), warned);
+            }
+            html.open("div", "class", landmark.look(), "data-t", Double.toString(ViewerData.seconds(landmark.at())));
+            html.leaf("span", Figures.moment(landmark.at()))
+                    .leaf("span", landmark.source())
+                    .leaf("span", Shown.value(landmark.text()))
+                    .close();
         }
+        lines.subList(next, lines.size()).forEach(line -> row(html, line, warned));
+        html.close();
+        html.leaf(
+                "p",
+                lines.isEmpty() ? "No log was collected from the nodes." : introduction(lines),
+                "class",
+                "q small");
         files(html);
         html.close();
     }
 
-    private String introduction(List<LogLine> lines) {
-        long shown = lines.stream()
+    private List<Landmark> landmarks() {
+        List<Landmark> landmarks = new ArrayList<>();
+        for (FaultSpan span : faults.subList(0, Math.min(FAULTS_MAX, faults.size()))) {
+            landmarks.add(new Landmark(
+                    span.from(), "fault", span.fault().name(), span.fault().summary()));
+            if (span.fault().healEnd() != null) {
+                landmarks.add(new Landmark(span.to(), "fault", span.fault().name(), "is healed"));
+            }
+        }
+        violations.stream()
+                .filter(marker -> marker.at() > 0)
+                .forEach(marker -> landmarks.add(new Landmark(marker.at(), "violation", "✕", marker.label())));
+        landmarks.sort(Comparator.comparingLong(Landmark::at));
+        return landmarks;
+    }
+
+    private static long lineCount(List<LogLine> lines) {
+        return lines.stream()
                 .mapToLong(line -> line.text().split("\n", -1).length)
                 .sum();
-        return "This page holds " + Figures.ratio(shown, run.excerpt().total())
+    }
+
+    private String introduction(List<LogLine> lines) {
+        return "This page holds "
+                + Figures.ratio(lineCount(lines), run.excerpt().total())
                 + " lines, and the search covers only those."
                 + " Notable lines are errors, the first of each warning, lines that name a cited value or request, and new lines, which"
                 + " differ from all earlier ones in more than numbers."
                 + (lines.stream().anyMatch(line -> line.is(Mark.ESTIMATED) && line.at() != LogLine.NO_TIME)
                         ? " A time with ≈ comes from an earlier line, or from a clock that a fault changed."
                         : "");
-    }
-
-    private void filters(Html html, List<LogLine> lines) {
-        html.open("div", "class", "tools").open("select", "aria-label", "Lines to show");
-        html.leaf("option", "Notable lines", "value", "notable")
-                .leaf("option", "Errors", "value", "errors")
-                .leaf("option", "All lines", "value", "all");
-        for (CitedRequest request : run.excerpt().requests()) {
-            Call call = request.call();
-            String name = "process " + call.process() + ": " + call.words();
-            period(
-                    html,
-                    "op" + call.index(),
-                    name,
-                    call.invokedAt() - AROUND_OPERATION,
-                    request.end() + AROUND_OPERATION);
-        }
-        faults.stream()
-                .limit(FAULTS_MAX)
-                .forEach(fault -> period(html, fault.id(), fault.title(), fault.from(), fault.to() + AFTER_FAULT));
-        html.close().empty("input", "type", "search", "placeholder", "Search", "aria-label", "Search the log lines");
-        lines.stream()
-                .map(LogLine::source)
-                .distinct()
-                .sorted()
-                .forEach(node -> html.leaf("button", run.name(node, 20), "data-node", node, "aria-pressed", "false"));
-        html.leaf("output", "").close();
-    }
-
-    private static void period(Html html, String id, String name, long from, long to) {
-        html.leaf(
-                "option",
-                Shown.cut(name, 60),
-                "value",
-                id,
-                "data-from",
-                TimeAxis.seconds(from),
-                "data-to",
-                TimeAxis.seconds(to));
     }
 
     /** @param warned the warnings so far, without their numbers; a repeated one is not notable */
@@ -125,9 +118,9 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
         html.open(
                 "div",
                 "class",
-                (line.fromHarness() ? "h" : line.level() == Level.ERROR ? "unsure" : "") + (cited ? " cited" : ""),
+                (line.level() == Level.ERROR ? "unsure" : line.fromHarness() ? "q" : "") + (cited ? " cited" : ""),
                 "data-t",
-                timed ? TimeAxis.seconds(line.at()) : "none",
+                timed ? Double.toString(ViewerData.seconds(line.at())) : "none",
                 "data-n",
                 line.source(),
                 "data-in",
@@ -142,8 +135,8 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
                 line.file() + ":" + line.number(),
                 "data-tag",
                 cited ? "cited" : line.is(Mark.NEW) ? "new" : "");
-        List<String> text =
-                line.text().stripTrailing().replace("\t", "    ").lines().toList();
+        String whole = run.simulated() ? REPEATED_KIND.matcher(line.text()).replaceFirst("$1") : line.text();
+        List<String> text = whole.stripTrailing().replace("\t", "    ").lines().toList();
         if (text.size() > OPEN_LINES && !line.is(Mark.QUOTED)) {
             html.open("details").leaf("summary", text.get(0));
             text = text.subList(1, text.size());
@@ -159,16 +152,18 @@ record LogBlock(RunData run, List<FaultSpan> faults, Optional<Long> violation) {
         if (!files.isEmpty()) {
             html.open("p", "class", "q small files").text("Full logs: ");
             for (RunData.StoredFile file : files.subList(0, Math.min(FILES_MAX, files.size()))) {
-                String path = URLEncoder.encode(file.name(), StandardCharsets.UTF_8);
-                html.leaf(
-                                "a",
-                                file.name(),
-                                "href",
-                                "./" + path.replace("+", "%20").replace("%2F", "/"))
-                        .text(" ");
+                html.leaf("a", file.name(), "href", link(file.name())).text(" ");
             }
             html.text(files.size() > FILES_MAX ? "and " + (files.size() - FILES_MAX) + " more" : "")
                     .close();
         }
+    }
+
+    /** A URL for a path that is relative to the run's directory. */
+    static String link(String path) {
+        return "./"
+                + URLEncoder.encode(path, StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("%2F", "/");
     }
 }

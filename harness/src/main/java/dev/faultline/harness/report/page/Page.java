@@ -1,17 +1,12 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.checkers.explain.internal.PictureAssets;
-import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.alert.AlertBlock;
-import dev.faultline.harness.report.chart.CellCounts;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.chart.TimeAxis;
-import dev.faultline.harness.report.chart.TimeStack;
+import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.report.fault.BackupBlock;
 import dev.faultline.harness.report.fault.BalancingBlock;
-import dev.faultline.harness.report.fault.FaultTable;
+import dev.faultline.harness.report.fault.FaultCards;
 import dev.faultline.harness.report.fault.LoadBlock;
 import dev.faultline.harness.report.fault.RecoveryBlock;
 import dev.faultline.harness.report.fault.ShardBlock;
@@ -19,166 +14,171 @@ import dev.faultline.harness.report.parts.Block;
 import dev.faultline.harness.report.parts.PageHead;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.stored.ViolatingCalls;
 import dev.faultline.harness.report.story.StoryBlock;
 import dev.faultline.harness.report.violation.Why;
-import dev.faultline.harness.store.BackupFigures;
-import dev.faultline.harness.store.LoadFigures;
-import dev.faultline.harness.store.StoryRecord;
-import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.MetricsRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
-/** The whole page: the summary, the counterexample, the timeline, the commands that reproduce the run, then details. Its order follows the verdict. */
+/**
+ * The report of one run. Without JavaScript, it is a document with a header and a series of panes. The viewer's script
+ * turns the panes into tabs, and draws the timeline from {@link ViewerData}.
+ */
 public final class Page {
-    /** The checker name of the finding on objectives. */
-    private static final String OBJECTIVES = "objectives";
+    /** The values of operations get the room that the rest of the page leaves. */
+    private static final int PAGE_BYTES_MAX = 9_500_000;
 
     private final RunData run;
-    private final VerdictSign sign;
-    private final TimeAxis axis;
-    private final CellCounts tally;
+    private final Why why;
     private final List<FaultSpan> faults;
-    private final List<Long> violations;
-
-    public static String render(RunData run) {
-        return new Page(run).draw().toString();
-    }
+    private final Html html = new Html();
 
     private Page(RunData run) {
         this.run = run;
-        this.sign = VerdictSign.of(run.verdict().verdict());
-        this.axis = TimeAxis.of(run);
-        this.tally = new CellCounts(run, axis);
-        this.faults = FaultSpan.of(run, axis);
-        this.violations = ViolatingCalls.times(run);
+        this.why = Why.of(run);
+        this.faults = FaultSpan.of(run);
     }
 
-    private Html draw() {
-        String script = PageHead.resource("report.js") + PictureAssets.script();
-        Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
-        String title = sign.name() + " · " + label() + " · seed " + run.test().seed();
+    public static String render(RunData run) {
+        return new Page(run).finished();
+    }
+
+    /**
+     * Renders a run that has no report yet. The page keeps requesting itself, until the server redirects it.
+     *
+     * @param state a word in place of the verdict
+     * @param status draws the first tab
+     */
+    public static String renderRunning(RunData run, String state, String sentence, Block.Drawing status) {
+        Page page = new Page(run);
+        page.begin(
+                state,
+                PageHead.icon("#2a6cb0", "…"),
+                "running",
+                into -> new Header(run).draw(into, state, sentence, false));
+        page.pane("why", "Status", List.of(new Block("why", "Status", status)));
+        page.evidencePanes();
+        return page.end().replaceFirst("default-src ", "connect-src 'self'; default-src ");
+    }
+
+    private String finished() {
+        VerdictSign sign = VerdictSign.of(run.verdict().verdict());
+        begin(
+                sign.name(),
+                PageHead.icon(sign),
+                sign.name().toLowerCase(Locale.ROOT),
+                into -> new Header(run)
+                        .draw(into, sign.text(), why.isEmpty() ? new Summary(run).result() : why.headline(), true));
+        ClaimBlock claims = new ClaimBlock(run, faults);
+        openPane("why", "Why");
+        html.add(new Block("why", "Why", new WhyBlock(run, why, faults)::draw).draw())
+                .close();
+        evidencePanes();
+        pane(
+                "reproduce",
+                "Reproduce",
+                List.of(
+                        new Block("reproduce", "Reproduce", new ReproduceBlock(run)::draw),
+                        new Block("about", "About this run", new AboutRun(run)::draw),
+                        new Block("all", "Details", new DetailsBlock(run)::draw)));
+        if (!why.isEmpty()) {
+            claims.drawSummary(html);
+        }
+        return end();
+    }
+
+    private void begin(String state, String icon, String look, Block.Drawing header) {
+        html.verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
         PageHead.draw(
-                html, title, PageHead.icon(sign), script, PageHead.resource("report.css") + PictureAssets.style());
-        html.open("body").leaf("a", "Skip to the evidence", "class", "skip", "href", "#why");
-        List<Block> blocks = blocks();
-        bar(html, blocks);
-        html.open("main").add(new Block("verdict", "Summary", new FirstScreen(run, axis)::draw).draw());
-        blocks.forEach(b -> html.add(b.draw()));
-        html.leaf("footer", "Faultline generated this page from the run's stored files. It makes no network requests.")
+                html,
+                state + " · " + TestName.of(run) + " · seed " + run.test().seed(),
+                icon,
+                ViewerAssets.SCRIPT,
+                ViewerAssets.STYLES);
+        html.open("body", "class", look)
+                .open("script")
+                .verbatim(ViewerAssets.SCRIPT)
                 .close();
-        html.open("script", "type", "application/json", "id", "data")
-                .verbatim(PageData.json(run, tally, faults))
+        html.open("header", "data-block", "verdict")
+                .add(new Block("verdict", "Summary", header).draw())
                 .close();
-        html.open("script").verbatim(script).close();
-        return html.close().close();
+        html.open("main").leaf("section", "", "id", "timeline", "class", "card scripted", "aria-label", "Timeline");
+        html.open("div", "id", "panel", "class", "card");
     }
 
-    private String label() {
-        return Shown.cut(run.test().system() + " " + run.test().workload(), 60);
+    private void evidencePanes() {
+        pane("operations", "Operations", List.of());
+        pane("logs", "Logs", List.of(new Block("logs", "Logs", new LogBlock(run, faults, why.markers())::draw)));
+        Optional.ofNullable(run.story())
+                .ifPresent(story ->
+                        pane("trace", "Trace", List.of(new Block("story", "Trace", new StoryBlock(story)::draw))));
+        pane("faults", "Faults", faultBlocks());
+        pane("metrics", "Metrics", metricBlocks());
     }
 
-    private void bar(Html html, List<Block> blocks) {
-        html.open("header", "class", "bar").open("div").leaf("span", sign.text(), "class", "v " + sign.cssClass());
-        html.leaf(
-                "span",
-                label() + ", seed " + run.test().seed() + ", "
-                        + Figures.number(run.test().timeLimitSeconds()) + "\u00a0s",
-                "class",
-                "run");
-        html.open("nav", "aria-label", "Parts of the report");
-        blocks.forEach(b -> html.leaf("a", b.name(), "href", "#" + b.id()));
-        html.close().close().close();
-    }
-
-    private List<Block> blocks() {
-        Block timeline = new Block("timeline", "Timeline", new TimeStack(run, tally, faults)::draw);
-        Block table = new Block("faults", "Faults", new FaultTable(run, faults)::draw);
-        Block recovery = new Block("recovery", "Recovery", new RecoveryBlock(run, faults)::draw);
+    private List<Block> faultBlocks() {
         List<Block> blocks = new ArrayList<>();
-        blocks.add(why());
-        StoryRecord story = run.story();
-        if (story != null) {
-            blocks.add(new Block("story", "Trace", new StoryBlock(story)::draw));
-        }
-        blocks.add(timeline);
-        blocks.add(new Block("reproduce", "Reproduce", new ReproduceBlock(run)::draw));
-        blocks.add(table);
-        blocks.add(recovery);
-        LoadFigures load = run.metrics().load();
-        if (load != null) {
-            blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw));
-        }
-        Optional.ofNullable(run.metrics().shards())
+        Optional.ofNullable(run.metrics().backup())
+                .ifPresent(backup ->
+                        blocks.add(new Block("backup", "Backup", new BackupBlock(backup, run.names())::draw)));
+        blocks.add(new Block("faults", "Faults", new FaultCards(run, faults)::draw));
+        blocks.add(new Block("recovery", "Recovery", new RecoveryBlock(run, faults)::draw));
+        return blocks;
+    }
+
+    private List<Block> metricBlocks() {
+        MetricsRecord metrics = run.metrics();
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block("metrics", "Metrics", new MetricsBlock(run)::draw));
+        Optional.ofNullable(metrics.load())
+                .ifPresent(load -> blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw)));
+        Optional.ofNullable(metrics.shards())
                 .ifPresent(shards -> blocks.add(new Block("shards", "Shards", new ShardBlock(shards)::draw)));
-        if (!run.metrics().balancing().isEmpty()) {
-            BalancingBlock balancing = new BalancingBlock(run.metrics().balancing(), run.names());
-            blocks.add(new Block("balancing", "Balancing", balancing::draw));
+        if (!metrics.balancing().isEmpty()) {
+            blocks.add(new Block("balancing", "Balancing", new BalancingBlock(metrics.balancing(), run.names())::draw));
         }
         run.observed()
                 .monitored()
                 .alerts()
                 .filter(alerts -> !alerts.prometheus().alertRules().isEmpty())
                 .ifPresent(alerts -> blocks.add(new Block("alerts", "Alerts", new AlertBlock(alerts)::draw)));
-        BackupFigures backup = run.metrics().backup();
-        if (backup != null) {
-            blocks.add(
-                    blocks.indexOf(timeline),
-                    new Block("backup", "Backup", new BackupBlock(backup, run.names())::draw));
-        }
-        blocks.add(
-                run.invalid() && !onlyObjectives() ? blocks.indexOf(timeline) : blocks.size(),
-                new Block(
-                        "logs",
-                        "Logs",
-                        new LogBlock(run, faults, violations.stream().findFirst())::draw));
-        blocks.add(new Block("all", "Details", new DetailsBlock(run)::draw));
-        if (sign != VerdictSign.VALID && onlyObjectives()) {
-            blocks.remove(recovery);
-            blocks.add(1, recovery);
-        } else if (sign == VerdictSign.UNKNOWN) {
-            failing(table, recovery).ifPresent(b -> {
-                blocks.remove(b);
-                blocks.add(1, b);
-            });
-        }
-        if (!run.verdict().claims().isEmpty()) {
-            blocks.add(
-                    sign == VerdictSign.VALID ? 0 : blocks.indexOf(timeline),
-                    new Block("claims", "Claims", new ClaimBlock(run.verdict().claims())::draw));
-        }
         return blocks;
     }
 
-    private Block why() {
-        return switch (sign) {
-            case INVALID ->
-                new Block("why", "Counterexample", html -> {
-                    Why.of(run).draw(html.open("section", "id", "why"));
-                    html.close();
-                });
-            case VALID -> new Block("why", "Checks", new CheckedBlock(run, faults)::draw);
-            case UNKNOWN -> new Block("why", "Causes", new UnknownBlock(run)::draw);
-        };
+    private void openPane(String tab, String name) {
+        html.open(
+                "div",
+                "id",
+                tab + "-pane",
+                "class",
+                tab.equals("why") ? "pane open" : "pane",
+                "data-tab",
+                tab,
+                "data-name",
+                name);
     }
 
-    /** Whether only objectives kept the run from passing. The metrics are then the evidence. */
-    private boolean onlyObjectives() {
-        List<String> against = run.verdict().findings().stream()
-                .filter(found -> VerdictSign.of(found.verdict()) != VerdictSign.VALID)
-                .map(VerdictRecord.Found::checker)
-                .toList();
-        return against.equals(List.of(OBJECTIVES));
+    private void pane(String tab, String name, List<Block> blocks) {
+        openPane(tab, name);
+        blocks.forEach(block -> html.open("div", "class", "doc", "data-block", block.id())
+                .add(block.draw())
+                .close());
+        html.close();
     }
 
-    /** The section that explains the UNKNOWN verdict. */
-    private Optional<Block> failing(Block table, Block recovery) {
-        if (faults.stream().anyMatch(f -> !f.proved())) {
-            return Optional.of(table);
-        }
-        boolean lost =
-                run.faults().recovery() != null && run.faults().recovery().recoveredAt() == null;
-        return lost || !run.faults().incidents().isEmpty() ? Optional.of(recovery) : Optional.empty();
+    /** Without its data, the script leaves the page as a plain document. */
+    private String end() {
+        html.close().close();
+        long room = (long) PAGE_BYTES_MAX - html.toString().getBytes(StandardCharsets.UTF_8).length;
+        Block data = new Block(
+                "data",
+                "Timeline",
+                into -> into.open("script", "type", "application/json", "id", "data")
+                        .verbatim(ViewerData.of(run, why, room))
+                        .close());
+        return html.add(data.draw()).close().close().toString();
     }
 }

@@ -30,14 +30,14 @@ final class ReproduceBlock {
     }
 
     void draw(Html html) {
-        boolean simulated = run.test().provider().equals("sim");
+        boolean simulated = run.simulated();
         html.open("section", "id", "reproduce").leaf("h2", "Reproduce this run");
         html.leaf(
                 "p",
                 simulated
                         ? "The run was simulated, so the same version of Faultline repeats it exactly."
                         : "Timing on real nodes differs from run to run, so the result may differ too.");
-        html.open("ul", "class", "next");
+        html.open("ul", "class", "commands");
         runAgain(html);
         RecordedVariables variables = run.test().variables();
         String inner = variables.inner(run.test().command());
@@ -46,17 +46,36 @@ final class ReproduceBlock {
             Command.withSchedule(withTimeForEveryFault(inner), run.path() + "/schedule.json")
                     .ifPresent(c -> command(html, "Inject the same faults into the same nodes", variables.around(c)));
         }
+        if (has("replay.json")) {
+            command(
+                    html,
+                    "Replay it, and print the messages around the failure",
+                    "./faultline replay " + Command.quoted(run.path()) + " --story");
+        }
+        if ((has("replay.json") || (run.invalid() && !run.faults().faults().isEmpty()))
+                && inner.contains("faultline run ")
+                && !has("shrunk-from.json")) {
+            command(
+                    html,
+                    "Shrink it to the smallest run that still fails",
+                    "./faultline shrink " + Command.quoted(run.path()));
+        }
         if (run.invalid()) {
             Command.withoutOptions(inner)
                     .ifPresent(c -> command(html, "See whether it passes with default options", variables.around(c)));
         }
-        if (run.files().stream().anyMatch(f -> f.name().equals("replay.sh"))) {
+        if (has("replay.sh")) {
             command(html, "Run the stored script", Command.quoted(run.path() + "/replay.sh"));
         }
         if (run.valid() || run.invalid() || run.verdict().causes().isEmpty()) {
             command(html, "Check the stored history again", Command.analyze(run.path()));
         }
+        command(html, "Share it as a zip file", "./faultline pack " + Command.quoted(run.path()));
         html.close().close();
+    }
+
+    private boolean has(String file) {
+        return run.files().stream().anyMatch(stored -> stored.name().equals(file));
     }
 
     private void runAgain(Html html) {
@@ -75,6 +94,6 @@ final class ReproduceBlock {
     private static void command(Html html, String name, String command) {
         html.open("li").leaf("b", name);
         Command.show(html, command);
-        html.leaf("button", "Copy", "class", "cp", "hidden", "hidden").close();
+        html.leaf("button", "Copy", "class", "copy scripted").close();
     }
 }

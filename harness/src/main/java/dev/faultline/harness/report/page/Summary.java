@@ -1,8 +1,8 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.CauseGroup;
@@ -62,32 +62,37 @@ final class Summary {
         this.sign = VerdictSign.of(run.verdict().verdict());
     }
 
-    /** {@code The test of redis failed: acknowledged writes were lost.} */
+    /** The result of a run without a violation. A violation's sentence comes with its picture. */
     String result() {
-        String test = run.test().nodes().isEmpty()
-                ? "The test"
-                : "The test of " + Shown.cut(run.test().system(), NAME_CHARS);
-        return switch (sign) {
-            case VALID -> test + " passed: no check found a violation.";
-            case INVALID -> test + " failed: " + violation() + ".";
-            case UNKNOWN -> test + " was inconclusive: " + obstacle() + ".";
-        };
+        long effective =
+                FaultSpan.of(run).stream().filter(FaultSpan::tookEffect).count();
+        return sign != VerdictSign.VALID
+                ? "The run was inconclusive: " + obstacle() + "."
+                : "No check found a violation in " + Figures.count(operations(), "operation", "operations")
+                        + (effective == 0
+                                ? ", without any fault."
+                                : ", despite " + Figures.count(effective, "fault", "faults") + " that took effect.");
+    }
+
+    private long operations() {
+        return Math.max(
+                run.calls().size(),
+                run.verdict().operations().values().stream()
+                        .mapToLong(Counts::total)
+                        .sum());
     }
 
     /** {@code Faultline sent 4,243 operations to 5 nodes in 33.08 s and injected 1 fault (network partition).} */
     String test() {
-        long counted = run.verdict().operations().values().stream()
-                .mapToLong(Counts::total)
-                .sum();
-        long operations = Math.max(counted, run.calls().size());
+        long operations = operations();
         if (operations == 0) {
             return "Faultline recorded no operations.";
         }
-        String node = run.test().provider().equals("sim") ? "simulated node" : "node";
+        String node = run.simulated() ? "simulated node" : "node";
         String sent = "Faultline sent " + Figures.count(operations, "operation", "operations") + " to "
                 + Figures.count(run.nodes().size(), node, node + "s");
-        if (run.files().stream().anyMatch(file -> file.name().equals("window/history.edn"))) {
-            return sent + "; the run was so long that the figures, faults and charts below cover only a part of it.";
+        if (run.isWindow()) {
+            return sent + ".";
         }
         return sent + " in " + Figures.duration(run.end()) + faults() + ".";
     }
@@ -114,34 +119,6 @@ final class Summary {
         return run.verdict().findings().stream()
                 .filter(found -> VerdictSign.of(found.verdict()) == sign)
                 .findFirst();
-    }
-
-    private String violation() {
-        if (KeyMetric.lostByChecker(run.verdict()) > 0) {
-            return "the system lost writes that it had acknowledged";
-        }
-        return switch (decisive().map(Found::checker).orElse("")) {
-            case "linearizable" -> "clients got stale or inconsistent results";
-            case "list-append", "rw-register", "long-fork", "ranges" -> "transactions were not isolated as required";
-            case "atomic-commit" -> "a transaction did not end the same way for its client and all its participants";
-            case "saga" -> "a saga did not end wholly done or wholly undone, as its client was told";
-            case "index" -> "an index did not agree with its table";
-            case "bank" -> "clients read wrong account balances";
-            case "counter-bounds" -> "clients read wrong counter values";
-            case "mutual-exclusion" -> "a lock did not keep other clients out";
-            case "convergence", "replicas" -> "the replicas did not agree on the data";
-            case "tasks" -> "tasks were not run as guaranteed";
-            case "views" -> "nodes reported a wrong list of cluster members";
-            case "watch", "watch-once" -> "watchers or readers got a wrong sequence of changes";
-            case "access" -> "a node did not follow a change of a user's permissions";
-            case "readable" -> "clients read corrupt data";
-            case "backup" -> "the backup did not restore the data correctly";
-            case "checks" -> "one of your own checks was false";
-            case "logs" -> "a node logged a serious error";
-            case "overload" -> "the system stayed overloaded after the load was back to normal";
-            case "objectives" -> "the system missed an objective that was set for it";
-            default -> "clients got results that break the guarantee under test";
-        };
     }
 
     private String obstacle() {

@@ -1,4 +1,4 @@
-/** The report of one run: the order of its blocks, its first screen, and the blocks that are lists and tables. */
+/** The report of one run: its header, its tabs, and the blocks in them that are plain HTML. */
 @NullMarked
 package dev.faultline.harness.report.page;
 

@@ -6,7 +6,7 @@ import dev.faultline.harness.report.Html;
  * A part of the page. Parts are drawn one by one: when one throws, the page says so in its place and shows the others.
  *
  * @param id anchor on the page
- * @param name the label in the navigation bar
+ * @param name its heading if it cannot be drawn
  */
 public record Block(String id, String name, Drawing drawing) {
 

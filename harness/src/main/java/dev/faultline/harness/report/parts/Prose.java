@@ -16,7 +16,7 @@ public final class Prose {
         while (end < sentence.length() && Character.isLowerCase(sentence.charAt(end))) {
             end++;
         }
-        boolean word = end > 0 && (end == sentence.length() || sentence.charAt(end) == ' ');
+        boolean word = end > 0 && (end == sentence.length() || " ;".indexOf(sentence.charAt(end)) >= 0);
         return word ? Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1) : sentence;
     }
 }

@@ -5,19 +5,17 @@ import java.util.Locale;
 
 /** How a verdict looks: a glyph and a word, so that its colour is never the only sign. */
 public enum VerdictSign {
-    VALID("✓", "good", "fine", 0),
-    INVALID("✕", "bad", "bad", 1),
-    UNKNOWN("?", "unsure", "unsure", 2);
+    VALID("✓", "good", 0),
+    INVALID("✕", "bad", 1),
+    UNKNOWN("?", "unsure", 2);
 
     private final String glyph;
     private final String cssClass;
-    private final String tagClass;
     private final int exitCode;
 
-    VerdictSign(String glyph, String cssClass, String tagClass, int exitCode) {
+    VerdictSign(String glyph, String cssClass, int exitCode) {
         this.glyph = glyph;
         this.cssClass = cssClass;
-        this.tagClass = tagClass;
         this.exitCode = exitCode;
     }
 
@@ -36,10 +34,6 @@ public enum VerdictSign {
 
     public String cssClass() {
         return cssClass;
-    }
-
-    public String tagClass() {
-        return tagClass;
     }
 
     public int exitCode() {

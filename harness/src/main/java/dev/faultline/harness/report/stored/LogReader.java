@@ -46,14 +46,16 @@ final class LogReader {
     private final Set<Long> kinds = new HashSet<>();
     private @Nullable Entry entry;
     private long lines;
+    private long skipped;
 
     private LogReader(RunData run, String file, String source, LogSelection selection) {
         this.file = file;
         this.source = source;
         this.selection = selection;
         this.quotes = source.equals(LogLine.HARNESS) ? List.of() : quotes(run);
+        // Faultline's own log has the real time, which says nothing about the simulated one.
         this.clock = new LineClock(
-                run.origin(),
+                run.simulated() && source.equals(LogLine.HARNESS) ? Optional.empty() : run.origin(),
                 run.end(),
                 run.faults().faults().stream()
                         .filter(fault ->
@@ -77,7 +79,7 @@ final class LogReader {
                 } catch (IOException | UncheckedIOException e) {
                     unreadable.accept(path, e);
                 }
-                total += reader.lines;
+                total += reader.lines - reader.skipped;
                 logs.add(stored);
             }
         }
@@ -139,7 +141,12 @@ final class LogReader {
 
     private void offer() {
         Entry done = entry;
-        if (done == null || (source.equals(LogLine.HARNESS) && done.at < 0)) {
+        if (done == null) {
+            return;
+        }
+        if (source.equals(LogLine.HARNESS) && done.at < 0 && done.level == Level.INFO) {
+            // These routine lines have no place on the timeline, so the page does not count them as missing.
+            skipped += done.text.toString().split("\n", -1).length;
             return;
         }
         long kind = 31L * file.hashCode() + done.level.ordinal();

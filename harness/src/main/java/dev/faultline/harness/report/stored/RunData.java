@@ -1,20 +1,30 @@
 package dev.faultline.harness.report.stored;
 
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.harness.measure.history.Reply;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +120,40 @@ public record RunData(
     public IntPredicate servedLocally() {
         List<String> functions = calls.functions();
         return call -> metrics.servedLocally().contains(functions.get(calls.function(call)));
+    }
+
+    /** How each call ended, as its client saw it. */
+    public IntFunction<Reply> replies() {
+        Set<String> answers = Objects.requireNonNullElse(metrics.answers(), Set.of());
+        List<Reply> failures = calls.errors().stream()
+                .map(error -> Reply.to(Outcome.FAIL, error, answers))
+                .toList();
+        return call -> calls.outcome(call) == Outcome.FAIL && calls.error(call) >= 0
+                ? failures.get(calls.error(call))
+                : Reply.to(calls.outcome(call), null, answers);
+    }
+
+    /** The name of each {@link Reply}. If the run did not store which errors are answers, a failure may be one. */
+    public List<String> replyNames() {
+        return List.of("ok", "declined", metrics.answers() == null ? "failed" : "refused", "unknown");
+    }
+
+    /** Whether the run was so long that the report covers only a part of its history. */
+    public boolean isWindow() {
+        return files.stream().anyMatch(file -> file.name().equals("window/history.edn"));
+    }
+
+    public boolean simulated() {
+        return "sim".equals(test.provider());
+    }
+
+    /** Reads a file that only adds a name or a link to the page; empty if it is missing or damaged. */
+    public <T> Optional<T> optionalFile(Function<RunFolder, Path> file, Class<T> type) {
+        try {
+            return Optional.ofNullable(Json.read(file.apply(new RunFolder(Path.of(path))), type));
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public long timeoutNanos() {

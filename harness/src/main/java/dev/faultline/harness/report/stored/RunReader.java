@@ -48,6 +48,9 @@ public final class RunReader {
             .withConfigOverride(Map.class, o -> o.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .build();
 
+    /** The note on a running test whose history is too long to read for every update. */
+    public static final String ONLY_RECENT = "While the test runs, this page has only its latest operations.";
+
     private static final String NOT_RECORDED = "not recorded";
 
     private final RunFolder folder;
@@ -59,6 +62,48 @@ public final class RunReader {
 
     public static RunData read(RunFolder folder) {
         return new RunReader(folder).read();
+    }
+
+    /** Reads what a running test has written so far. Its files may be missing or incomplete. */
+    public static RunData readRunning(RunFolder folder) {
+        return new RunReader(folder).readSoFar();
+    }
+
+    private RunData readSoFar() {
+        TestRecord test = json(folder.test(), TestRecord.class, noTest());
+        FaultsRecord faults = new ServiceNames(test.topology())
+                .in(json(folder.faults(), FaultsRecord.class, new FaultsRecord(List.of(), null, List.of())));
+        NodeSamples observed = observed();
+        List<RunData.StoredFile> logs = Files.exists(folder.log())
+                ? List.of(new RunData.StoredFile(
+                        folder.path().relativize(folder.log()).toString(), 0))
+                : List.of();
+        gaps.clear();
+        Calls calls = new Calls();
+        try {
+            if (Files.exists(folder.history())) {
+                long start = RecentHistory.start(folder.history());
+                calls = HistoryCalls.of(RecentHistory.read(folder.history(), start));
+                if (start > 0) {
+                    gaps.add(ONLY_RECENT);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            gap(folder.history(), e);
+        }
+        return withLogs(new RunData(
+                folder.path().toString(),
+                test,
+                faults,
+                noVerdict(),
+                calls,
+                RunData.Excerpt.NONE,
+                logs,
+                gaps,
+                observed,
+                MetricsRecord.none(),
+                null,
+                LoadRecord.NONE));
     }
 
     private RunData read() {

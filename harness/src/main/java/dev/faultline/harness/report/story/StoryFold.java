@@ -60,7 +60,7 @@ record StoryFold(Entry first, int count, List<String> receivers, long last, bool
         return HEARTBEAT.matcher(message.text()).lookingAt();
     }
 
-    private static StoryFold single(Entry entry) {
+    static StoryFold single(Entry entry) {
         return new StoryFold(entry, 1, List.of(), entry.at(), true);
     }
 

@@ -29,7 +29,7 @@ public final class StoryLines {
      * @param who node, sender and receiver, process or fault
      * @param then how it ended; may be empty
      */
-    private record Line(long at, boolean culprit, boolean cause, String time, String who, String what, String then) {}
+    record Line(long at, boolean culprit, boolean cause, String time, String who, String what, String then) {}
 
     /**
      * Returns the lines nearest to the violation, mostly before it, with counts of the omitted lines. The last faults
@@ -105,7 +105,7 @@ public final class StoryLines {
         return Math.max(1, Math.min(MOST_WIDE, widest));
     }
 
-    private static Line line(StoryFold fold) {
+    static Line line(StoryFold fold) {
         Entry entry = fold.first();
         if (entry instanceof Message message) {
             return fold.count() > 1 ? folded(fold, message) : message(message);
@@ -124,10 +124,13 @@ public final class StoryLines {
         return line(fault, StoryWords.name(fault.name()), Shown.cut(fault.text(), TEXT_CHARS), until);
     }
 
-    private static Line line(Entry entry, String who, String what, String then) {
-        boolean cause = entry instanceof Fault
+    static boolean isCause(Entry entry) {
+        return entry instanceof Fault
                 || (entry instanceof Event event && !event.kind().equals(Event.PRINTS));
-        return new Line(entry.at(), entry.culprit(), cause, StoryWords.seconds(entry.at()), who, what, then);
+    }
+
+    private static Line line(Entry entry, String who, String what, String then) {
+        return new Line(entry.at(), entry.culprit(), isCause(entry), StoryWords.seconds(entry.at()), who, what, then);
     }
 
     private static Line message(Message message) {

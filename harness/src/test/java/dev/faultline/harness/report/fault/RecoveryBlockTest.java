@@ -26,7 +26,6 @@ import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.PartitionFigures;
 import dev.faultline.harness.store.PartitionFigures.Asked;
 import dev.faultline.harness.store.Uptime;
-import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +112,12 @@ class RecoveryBlockTest {
                 .contains("F1 kill n1" + "1.19 s" + "1.33 s, n4" + "1.36 s" + "2.36 s" + "not within 1.70 s" + "1.40 s"
                         + "66.66 %" + "138" + "42" + "183" + "0 of 44")
                 .contains("F2 cut n4 n5 | n1 n2 n3" + "–" + "–" + "63 ms from heal" + "70 ms from heal" + "80 ms"
-                        + "900 ms" + "–" + "0" + "55" + "not measured" + "at least 3 of 243, over 1.46 s")
-                .contains("No objectives were set for this run.");
+                        + "900 ms" + "–" + "0" + "55" + "not measured" + "at least 3 of 243, over 1.46 s");
+        assertThat(page(run()).text("metrics")).contains("No objectives were set for this run.");
     }
 
     @Test
-    void overlapping_faults_share_a_row_and_are_drawn_one_below_the_other() throws Exception {
+    void overlapping_faults_share_a_row() throws Exception {
         RunData run = SyntheticRun.valid();
         KnownFaults known = new KnownFaults()
                 .add("kill", "n1", 1000, 5000)
@@ -140,7 +139,6 @@ class RecoveryBlockTest {
                 LoadRecord.NONE);
         assertThat(page(overlapping).text("recovery")).containsOnlyOnce("F1+F2+F3 kill n1 + slow n1 + pause n2");
         assertThat(page(overlapping).text("faults")).contains("F1 + F2" + "n2 n3", "F1 + F3" + "none");
-        assertThat(Page.render(overlapping)).containsOnlyOnce(";margin-top:12px");
     }
 
     @Test
@@ -216,7 +214,7 @@ class RecoveryBlockTest {
     }
 
     @Test
-    void objectives_stand_on_the_first_screen_and_beside_what_was_measured() throws Exception {
+    void objectives_stand_beside_what_was_measured() throws Exception {
         Outcome kept = new Outcome("rto<10s", "valid", "2.36 s", "objective rto<10s kept: F1 (kill n1) took 2.36 s");
         Outcome broken = new Outcome(
                 "recovery<1s", "invalid", "2.36 s", "objective recovery<1s broken: F1 (kill n1) took 2.36 s");
@@ -227,7 +225,7 @@ class RecoveryBlockTest {
                 .contains("✓ rto<10s: 2.36 s")
                 .contains("✕ recovery<1s: 2.36 s")
                 .contains("? p99<1s: not measured");
-        assertThat(page.text("recovery"))
+        assertThat(page.text("metrics"))
                 .contains("recovery<1s2.36 sF1 (kill n1) took 2.36 s✕ missed")
                 .contains("p99<1snot measuredno operation succeeded? unknown");
     }
@@ -244,23 +242,6 @@ class RecoveryBlockTest {
         ParsedPage page = page(SyntheticRun.valid());
         assertThat(page.text("recovery")).contains("F1 kill n1" + "not measured".repeat(11));
         assertThat(page.text("rto")).startsWith("rtonot measured");
-    }
-
-    @Test
-    void where_only_an_objective_is_broken_its_figures_come_first() {
-        RunData run = run(new Outcome("rto<1s", "invalid", "2.36 s", "objective rto<1s broken: F1 took 2.36 s"));
-        VerdictRecord.Found ok = new VerdictRecord.Found("linearizable", "valid", "", Map.of());
-        VerdictRecord.Found broken = new VerdictRecord.Found("objectives", "invalid", "rto<1s", Map.of());
-        VerdictRecord.Found unproved = new VerdictRecord.Found("proof", "unknown", "F2", Map.of());
-        assertThat(firstBlocks(run, ok, broken)).isEqualTo("recovery");
-        assertThat(firstBlocks(run, ok, unproved, broken)).isEqualTo("timeline");
-    }
-
-    private static String firstBlocks(RunData run, VerdictRecord.Found... findings) {
-        VerdictRecord verdict =
-                new VerdictRecord("invalid", "rto<1s", List.of(), List.of(findings), List.of(), Map.of(), 1);
-        String html = Page.render(SyntheticRun.with(run, verdict).with(run.metrics()));
-        return html.indexOf("id=\"recovery\"") < html.indexOf("id=\"timeline\"") ? "recovery" : "timeline";
     }
 
     @Test

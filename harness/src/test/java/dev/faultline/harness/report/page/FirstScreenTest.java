@@ -28,7 +28,7 @@ class FirstScreenTest {
     }
 
     private static String heading(ParsedPage page) {
-        return page.elements("h1").get(0).getTextContent();
+        return page.text("reason");
     }
 
     private static FaultFigures fault(String name, Recovered rto, boolean outageOpen, @Nullable Loss loss) {
@@ -83,9 +83,9 @@ class FirstScreenTest {
     }
 
     @Test
-    void the_summary_comes_first_then_the_counterexample_the_timeline_and_only_then_commands() {
+    void the_reason_comes_first_then_the_timeline_the_counterexample_and_only_then_commands() {
         String html = Page.render(SyntheticRun.invalid());
-        assertThat(html).containsSubsequence("id=\"lost\"", "id=\"why\"", "id=\"timeline\"", "id=\"reproduce\"");
+        assertThat(html).containsSubsequence("id=\"reason\"", "id=\"timeline\"", "id=\"why\"", "id=\"reproduce\"");
         assertThat(html.indexOf("./faultline run")).isGreaterThan(html.indexOf("id=\"reproduce\""));
     }
 
@@ -93,8 +93,9 @@ class FirstScreenTest {
     void two_sentences_and_four_figures_say_what_happened() throws Exception {
         Loss none = new Loss(0, 40, true, 0);
         ParsedPage page = measured(fault("F1", IN_TWO_SECONDS, false, none), fault("F2", IN_TWO_SECONDS, false, none));
-        assertThat(heading(page)).isEqualTo("The test of etcd passed: no check found a violation.");
-        assertThat(page.text("verdict")).containsPattern("sent [0-9,]+ operations to 5 nodes .* injected 2 faults");
+        assertThat(heading(page))
+                .matches("No check found a violation in [0-9,]+ operations, despite 2 faults that took effect.");
+        assertThat(page.text("about")).containsPattern("sent [0-9,]+ operations to 5 nodes .* injected 2 faults");
         assertThat(page.text("availability")).startsWith("availability90.00 % ");
         assertThat(page.text("outage")).startsWith("outage3.00 s ");
         assertThat(page.text("rto")).startsWith("rto2.00 s ");
@@ -124,7 +125,7 @@ class FirstScreenTest {
     @Test
     void losses_that_only_the_checker_counted_are_shown() throws Exception {
         ParsedPage page = found("set", "invalid", "7 were lost", Map.of("lost", 7));
-        assertThat(heading(page)).endsWith("failed: the system lost writes that it had acknowledged.");
+        assertThat(heading(page)).isEqualTo("7 were lost.");
         assertThat(page.text("lost")).startsWith("lost-writes7 ");
     }
 
@@ -132,14 +133,14 @@ class FirstScreenTest {
     void many_kinds_of_anomaly_make_no_long_heading() throws Exception {
         String sentence = "not serializable: " + "12 G-single-item, ".repeat(15) + "3 G2-item";
         ParsedPage page = found("list-append", "invalid", sentence, Map.of());
-        assertThat(heading(page)).isEqualTo("The test of etcd failed: transactions were not isolated as required.");
-        assertThat(page.text("verdict")).contains(sentence.substring(1));
+        assertThat(heading(page)).startsWith("Not serializable").hasSizeLessThan(220);
+        assertThat(page.text("why")).contains(sentence.substring(1));
     }
 
     @Test
     void an_unknown_run_says_that_it_is_not_a_pass() throws Exception {
         ParsedPage page = found("stats", "unknown", "0 of 12 cas operations succeeded", Map.of());
-        assertThat(heading(page)).startsWith("The test of etcd was inconclusive: ");
+        assertThat(heading(page)).startsWith("The run was inconclusive: ");
         assertThat(page.text("verdict")).contains("This run is not a pass").doesNotContain("passed");
     }
 }

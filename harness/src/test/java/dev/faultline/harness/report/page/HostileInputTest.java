@@ -27,21 +27,15 @@ class HostileInputTest {
         String html = Page.render(run);
         ParsedPage page = ParsedPage.of(html);
 
-        assertThat(page.elements("script")).hasSize(2);
+        assertThat(page.programs()).hasSize(1);
         assertThat(page.elements("img")).isEmpty();
-        assertThat(page.text("verdict")).contains(SCRIPT);
+        assertThat(page.text("why")).contains(SCRIPT);
         assertThat(page.text("lanes")).contains("key ");
         assertThat(page.text("logs"))
                 .contains(
                         "done </script><img src=x onerror=alert(2)> \\u001b[31mred\\u001b[0m \\u202egnp.exe & \\u0000 '\"");
-        assertThat(page.raw.get(1)).doesNotContain("<", ">", "&");
+        assertThat(page.raw.get(page.raw.size() - 1)).doesNotContain("<", ">", "&");
         assertThat(html).doesNotContain("\u001b", "\u202e", "\u0000", "alert(1)</script>");
-    }
-
-    @Test
-    void a_value_that_would_leave_the_script_block_stays_in_its_string() {
-        assertThat(PageData.forScriptBlock("\"</script><!--\u2028&\""))
-                .isEqualTo("\"\\u003c/script\\u003e\\u003c!--\\u2028\\u0026\"");
     }
 
     @Test

@@ -184,6 +184,6 @@ class LogReaderTest {
         assertThat(html.length()).isLessThan(4_200_000);
         ParsedPage page = ParsedPage.of(html);
         assertThat(page.text("logs")).contains("panic: lost\n" + "main.f()\n    /f.go:1\n".repeat(500) + "main.main()");
-        assertThat(page.text("timeline")).contains("fatal log lines");
+        assertThat(page.data().get("rows").toString()).contains("fatal log lines");
     }
 }

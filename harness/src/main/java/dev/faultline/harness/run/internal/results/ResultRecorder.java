@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.results;
 
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Index;
+import dev.faultline.harness.report.page.TestName;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -91,7 +92,9 @@ public final class ResultRecorder {
         try {
             if (ending.folder() != null) {
                 RunFolder folder = new RunFolder(ending.folder());
-                Json.write(RunLabel.file(folder), new RunLabel(test, ending.passed() ? ending.verdict() : null));
+                RunLabel label = new RunLabel(test, ending.passed() ? ending.verdict() : null);
+                Json.write(RunLabel.file(folder), label);
+                TestName.addToReport(folder, label);
                 Path relative = results.toAbsolutePath()
                         .normalize()
                         .relativize(folder.path().toAbsolutePath().normalize());

@@ -1,0 +1,97 @@
+package dev.faultline.harness.report.chart;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.CitedRequest;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.report.story.SequenceDiagram;
+import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.store.StoryRecord;
+import dev.faultline.harness.store.internal.ReplyLog;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects everything that the viewer's script draws, as JSON. Times in it are seconds. */
+public final class ViewerData {
+    /** @param at negative for a violation without a time, such as a missed objective */
+    private record Marker(String label, double at, double from, double to) {}
+
+    private ViewerData() {}
+
+    /**
+     * @param room the bytes that it should not exceed
+     * @return JSON that is safe inside a script element
+     */
+    public static String of(RunData run, Why why, long room) {
+        long end = Math.max(1_000_000_000, run.end());
+        double loadSeconds = run.load().extend(run.test()).timeLimitSeconds();
+        StoryRecord story = run.story();
+        Map<String, @Nullable Object> data = new LinkedHashMap<>();
+        data.put("startedAt", run.wallText(0));
+        data.put(
+                "start",
+                run.gaps().contains(RunReader.ONLY_RECENT) && run.calls().size() > 0
+                        ? seconds(run.calls().invokedAt(0))
+                        : 0);
+        data.put("end", seconds(end));
+        data.put("loadEnd", loadSeconds > 0 ? loadSeconds : seconds(end));
+        data.put("timeout", run.test().opTimeoutSeconds());
+        data.put(
+                "nodes",
+                run.nodes().stream().map(node -> NodeRow.of(run, node, end)).toList());
+        data.put(
+                "faults",
+                FaultSpan.of(run).stream().map(span -> FaultBand.of(run, span)).toList());
+        data.put(
+                "markers",
+                why.markers().stream()
+                        .map(marker -> new Marker(
+                                Shown.value(marker.label()),
+                                marker.at() > 0 ? seconds(Math.min(end, marker.at())) : -1,
+                                seconds(marker.from()),
+                                seconds(marker.to())))
+                        .toList());
+        data.put("rows", new BarRows(run, end).rows());
+        data.put("charts", new LineCharts(run, end).charts());
+        data.put("trace", story == null ? null : SequenceDiagram.of(story));
+        data.put("requests", requests(run));
+        data.put(
+                "operations",
+                PackedOperations.of(run, why.wrong(), room - json(data).getBytes(StandardCharsets.UTF_8).length));
+        return json(data);
+    }
+
+    private static Map<Long, String> requests(RunData run) {
+        Map<Long, String> requests = new TreeMap<>();
+        for (CitedRequest request : run.excerpt().requests()) {
+            ReplyLog.Entry sent = request.sent();
+            String words = (sent.id().isEmpty() ? "" : "{id} " + sent.id() + " ")
+                    + (sent.traceparent().isEmpty() ? "" : "traceparent " + sent.traceparent());
+            requests.put(request.call().index(), Shown.cut(words.strip(), 200));
+        }
+        return requests;
+    }
+
+    /** To the microsecond, which is below a pixel at the highest zoom. */
+    public static double seconds(long nanos) {
+        return Math.round(nanos / 1e3) / 1e6;
+    }
+
+    /** Escapes the characters that could close a script element. */
+    static String json(Object value) {
+        try {
+            return RunReader.JSON
+                    .writeValueAsString(value)
+                    .replace("<", "\\u003c")
+                    .replace(">", "\\u003e")
+                    .replace("&", "\\u0026");
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.faultline.harness.report.page;
+
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.RunLabel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.regex.Matcher;
+
+/** The name of a run's test, as the title and the heading of its report. */
+public final class TestName {
+    private static final int CHARS_MAX = 120;
+
+    private TestName() {}
+
+    /** A test without a name goes by its system and workload. */
+    static String of(RunData run) {
+        return run.optionalFile(RunLabel::file, RunLabel.class)
+                .flatMap(TestName::given)
+                .orElseGet(
+                        () -> Shown.cut(run.test().system() + " " + run.test().workload(), CHARS_MAX));
+    }
+
+    /** The label of a test without a name consists of its flags. */
+    private static Optional<String> given(RunLabel label) {
+        return Optional.of(label.test())
+                .filter(name -> !name.isBlank() && !(" " + name).contains(" --"))
+                .map(name -> Shown.cut(name, CHARS_MAX));
+    }
+
+    /** Puts the name into a report that was written before its run was labelled, without reading the run again. */
+    public static void addToReport(RunFolder folder, RunLabel label) {
+        Optional<String> name = given(label)
+                .map(text -> Matcher.quoteReplacement(new Html().text(text).toString()));
+        if (name.isEmpty() || !Files.exists(folder.report())) {
+            return;
+        }
+        try {
+            String page = Files.readString(folder.report())
+                    .replaceFirst("(<title>\\w+) · [^<]* · seed ", "$1 · " + name.get() + " · seed ")
+                    .replaceFirst("<h1 id=\"test\">[^<]*", "<h1 id=\"test\">" + name.get());
+            Path unfinished = Files.writeString(folder.path().resolve("report.html.part"), page);
+            Files.move(unfinished, folder.report(), StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

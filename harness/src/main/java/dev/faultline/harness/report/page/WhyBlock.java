@@ -1,0 +1,78 @@
+package dev.faultline.harness.report.page;
+
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.internal.VerdictLines;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The first tab. A violation opens on its picture. Any other run opens on its claims, beside its limits or its remedies. */
+record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
+    private static final int CAUSES_MAX = 20;
+
+    void draw(Html html) {
+        html.open("section", "id", "why");
+        if (!why.isEmpty()) {
+            why.draw(html.open("div", "id", "lanes"));
+            html.close();
+        }
+        html.open("div", "class", why.isEmpty() ? "doc with-side" : "doc").open("div");
+        new ClaimBlock(run, faults).draw(html);
+        if (why.isEmpty()) {
+            new CheckedBlock(run, faults).draw(html);
+        }
+        html.close().open("div");
+        if (!run.valid() && !run.invalid()) {
+            causes(html);
+        }
+        if (!run.verdict().notChecked().isEmpty()) {
+            html.leaf("h2", "What this run does not show").open("ul", "id", "not-checked", "class", "notes");
+            run.verdict()
+                    .notChecked()
+                    .forEach(gap -> html.open("li")
+                            .leaf("b", "Not checked: ")
+                            .text(Shown.cut(gap, 400) + ".")
+                            .close());
+            html.close();
+        }
+        if (why.isEmpty()) {
+            html.leaf("h2", "In the checkers’ words").open("ul", "class", "notes q");
+            Stream.of(
+                            List.of(run.verdict().sentence()),
+                            VerdictLines.leads(run.verdict()),
+                            run.verdict().story())
+                    .flatMap(List::stream)
+                    .forEach(line -> html.leaf("li", Shown.cut(Prose.sentence(line), 800)));
+            html.close();
+        }
+        html.close().close().close();
+    }
+
+    private void causes(Html html) {
+        List<Reason> causes = UnknownCauses.of(run);
+        html.open("h2").text("Why the result is unknown ");
+        html.leaf(
+                "span",
+                (causes.size() > CAUSES_MAX ? "the first " + CAUSES_MAX + " of " : "")
+                        + Figures.count(causes.size(), "cause", "causes"));
+        html.close().open("ol", "class", "causes");
+        for (int i = 0; i < Math.min(CAUSES_MAX, causes.size()); i++) {
+            html.open("li").leaf("b", Shown.cut(Prose.sentence(causes.get(i).sentence()), 800));
+            html.leaf(
+                            "p",
+                            "What to do: " + causes.get(i).remedy(),
+                            "class",
+                            "q",
+                            "id",
+                            i == 0 ? "advice" : "advice" + i)
+                    .close();
+        }
+        html.close();
+    }
+}

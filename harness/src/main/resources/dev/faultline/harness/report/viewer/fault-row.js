@@ -1,0 +1,47 @@
+// The timeline's faults: a label for each, and a band behind all rows.
+import {overlaps, run} from './run.js';
+import {fitted, rect, text} from './svg.js';
+/** @import {Axis} from './axis.js' */
+
+export const FAULT_LINE_HEIGHT = 22;
+const FAULT_LINES_MAX = 4;
+
+/** For each fault the first free line, so that overlapping faults do not hide each other. */
+export function faultLines() {
+  const busyUntil = new Array(FAULT_LINES_MAX).fill(-Infinity);
+  return run.faults.map(fault => {
+    const free = busyUntil.findIndex(time => time <= fault.from);
+    const number = free < 0 ? FAULT_LINES_MAX - 1 : free;
+    busyUntil[number] = Math.max(busyUntil[number], fault.to);
+    return number;
+  });
+}
+
+/** A band is paler where no measurement proves the fault's effect. @param {Axis} axis @param {number} top @param {number} bottom */
+export function drawFaultBands(axis, top, bottom) {
+  /** @param {number} from @param {number} to */
+  const band = (from, to) => rect(axis.x(from), top, axis.x(to) - axis.x(from), bottom - top, 'band');
+  return run.faults.filter(fault => overlaps(fault, axis.period))
+    .map(fault => [band(fault.from, fault.to), fault.proved && band(...fault.proved)]);
+}
+
+/** @param {Axis} axis @param {number} top */
+export function drawFaultLabels(axis, top) {
+  const lines = faultLines();
+  return run.faults.map((fault, n) => {
+    if (!overlaps(fault, axis.period)) return null;
+    const left = axis.x(fault.from);
+    const width = Math.max(3, axis.x(fault.to) - left);
+    const y = top + lines[n] * FAULT_LINE_HEIGHT;
+    const title = `${fault.name} ${fault.proved ? '' : '(no effect shown) '}${fault.summary}`;
+    const next = run.faults[lines.indexOf(lines[n], n + 1)];
+    const inside = fitted(title, width - 10);
+    const beside = fitted(title, axis.x(next?.from ?? axis.to) - left - width - 10);
+    return [
+      rect(left + 0.5, y + 0.5, width - 1, 19, fault.proved ? 'fault' : 'fault unproved', {rx: 4, 'data-fault': n}),
+      beside.length > inside.length
+        ? text(left + width + 5, y + 14, beside, 'sand bold')
+        : text(left + 6, y + 14, inside || fitted(fault.name, width - 7), 'sand bold'),
+    ];
+  });
+}
