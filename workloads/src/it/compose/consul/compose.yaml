@@ -11,7 +11,7 @@ x-server: &server
 services: {a: *server, b: *server, c: *server}
 x-faultline:
   port: 8500
-  peer-ports: [8300, 8301]
+  peer-ports: [8300, 8301, 8302]
   leader: {url: "http://{host}:8500/v1/agent/self", holds: '"leader":"true"'}
   once: until consul operator raft list-peers; do sleep 0.2; done
   data: /data

@@ -30,7 +30,7 @@ record Product(String word, Map<String, String> settings) {
     private static final List<String> TEXTS = Words.list("like, client, other-ports, path, options, user, password, "
             + "user-variables, password-variables, database-variables, leader, quorum, calls, role-of, balancer, "
             + "application, cache, caveat, setup, once, set-up-with, votes-with, joins-with, data, "
-            + "fails-over-with, sharded-with, answers-alone");
+            + "fails-over-with, sharded-with, answers-alone, more-peer-ports");
     private static final List<String> SETTINGS =
             Stream.of(NUMBERS, PATTERNS, TEXTS).flatMap(List::stream).toList();
 
