@@ -4,46 +4,26 @@ import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.Network.Ipam;
 import dev.faultline.docker.DockerSource;
-import dev.faultline.harness.client.Sets;
-import dev.faultline.harness.image.Systems;
-import dev.faultline.harness.internal.TimedLog;
-import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.junit.ChaosContainers;
 import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.run.Console;
-import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.time.Await;
-import dev.faultline.harness.time.Clock;
-import dev.faultline.workloads.set.GrowOnlySet;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
-import com.github.dockerjava.api.model.ContainerNetwork;
-import com.github.dockerjava.api.model.Network.Ipam;
 
 /** Two containers of a test share a second network, which has both address families. */
 @Tag("slow")
@@ -57,11 +37,13 @@ class ContainerNetworksIT {
     Path results;
 
     private GenericContainer<?> redis(String name, Network network) {
-        String image = DockerSource.images(List.of("redis"), new Console(System.out, false)).node(Optional.of("redis"));
+        String image = DockerSource.images(List.of("redis"), new Console(System.out, false))
+                .node(Optional.of("redis"));
         return chaos.add(name, new GenericContainer<>(image))
                 .withNetwork(network)
                 .withExposedPorts(PORT)
-                .withCreateContainerCmdModifier(command -> command.withEntrypoint("redis-server", "--protected-mode", "no"));
+                .withCreateContainerCmdModifier(
+                        command -> command.withEntrypoint("redis-server", "--protected-mode", "no"));
     }
 
     private static void send(GenericContainer<?> redis, String command) throws IOException {
@@ -78,23 +60,33 @@ class ContainerNetworksIT {
     void faults_hit_every_address_that_the_containers_share() throws Exception {
         Ipam subnet = new Ipam().withConfig(new Ipam.Config().withSubnet("fd66:6175:6c74::/64"));
         try (Network first = Network.newNetwork();
-                Network second = Network.builder().enableIpv6(true).createNetworkCmdModifier(command -> command.withIpam(subnet)).build();
+                Network second = Network.builder()
+                        .enableIpv6(true)
+                        .createNetworkCmdModifier(command -> command.withIpam(subnet))
+                        .build();
                 GenericContainer<?> source = redis("source", first);
                 GenericContainer<?> copy = redis("copy", first)) {
             for (GenericContainer<?> each : List.of(source, copy)) {
                 each.start();
-                each.getDockerClient().connectToNetworkCmd().withNetworkId(second.getId()).withContainerId(each.getContainerId()).exec();
+                each.getDockerClient()
+                        .connectToNetworkCmd()
+                        .withNetworkId(second.getId())
+                        .withContainerId(each.getContainerId())
+                        .exec();
             }
-            ContainerNetwork joined = copy.getCurrentContainerInfo().getNetworkSettings().getNetworks().values().stream()
-                    .filter(network -> second.getId().equals(network.getNetworkID()))
-                    .findFirst()
-                    .orElseThrow();
+            ContainerNetwork joined =
+                    copy.getCurrentContainerInfo().getNetworkSettings().getNetworks().values().stream()
+                            .filter(network -> second.getId().equals(network.getNetworkID()))
+                            .findFirst()
+                            .orElseThrow();
             List<String> addresses = List.of(joined.getIpAddress(), joined.getGlobalIPv6Address());
             send(source, "SET key value");
             AtomicInteger copied = new AtomicInteger();
 
             ChaosRun run = chaos.test(id -> {
-                        send(source, "MIGRATE " + addresses.get((int) (id % 2)) + " " + PORT + " key 0 200 COPY REPLACE");
+                        send(
+                                source,
+                                "MIGRATE " + addresses.get((int) (id % 2)) + " " + PORT + " key 0 200 COPY REPLACE");
                         copied.incrementAndGet();
                     })
                     .sometimes("it copies", () -> copied.get() > 0)

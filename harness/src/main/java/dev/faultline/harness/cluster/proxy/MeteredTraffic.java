@@ -7,6 +7,7 @@ import dev.faultline.harness.net.internal.Detours.Finding;
 import dev.faultline.harness.net.internal.ReplyPath;
 import dev.faultline.harness.net.internal.SystemTraffic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,24 +163,48 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
     public Watch aroundClientProxies(Set<String> names) {
         List<Flow> flows = new ArrayList<>();
         for (ProxiedNode node : network.named(names)) {
-            clients(node)
-                    .forEach((family, clients) -> node.plan().forClients().forEach(spec -> {
-                        Counter counter =
-                                new Counter(family, "INPUT", clients + UNTRANSLATED + "--dport " + spec.port());
-                        flows.add(new Flow(Kind.ESCAPED, node, node, "port " + spec.port(), counter));
-                    }));
+            clients(node, ProxiedNode::currentAddresses).forEach((family, clients) -> {
+                for (int port : node.clientPorts()) {
+                    Counter counter = new Counter(family, "INPUT", clients + UNTRANSLATED + "--dport " + port);
+                    flows.add(new Flow(Kind.ESCAPED, node, node, "port " + port, counter));
+                }
+            });
         }
         return watch(flows, "clients sent %d packets to %4$s of %2$s without a proxy");
     }
 
     /** The matches for the packets of a node's clients. If they may have any address, they are all but the nodes. */
-    private Map<IpFamily, String> clients(ProxiedNode node) {
+    private Map<IpFamily, String> clients(ProxiedNode node, Function<ProxiedNode, List<String>> addresses) {
         if (!node.gateway().equals(IpFamily.V4.anyAddress)) {
             return Map.of(IpFamily.V4, "-s " + node.gateway() + " ");
         }
-        return AllAtOnce.map(network.nodes, ProxiedNode::currentAddresses).stream()
+        return AllAtOnce.map(network.nodes, addresses).stream()
                 .flatMap(List::stream)
                 .collect(Collectors.toMap(IpFamily::of, "-m conntrack ! --ctorigsrc %s "::formatted, String::concat));
+    }
+
+    @Override
+    public Map<String, Long> dataPackets(String name) {
+        ProxiedNode node = network.node(name);
+        String data = "! -i lo " + Rules.DATA;
+        String notOurs = data + "-m multiport ! --ports " + SharedHost.joined(ProxyPlan.RESERVED);
+        Map<Counter, String> sources = new HashMap<>();
+        for (ProxiedNode peer : network.nodes) {
+            for (String address : peer.addresses()) {
+                sources.put(new Counter(IpFamily.of(address), "PREROUTING", notOurs + " -s " + address), peer.name());
+            }
+        }
+        clients(node, ProxiedNode::addresses).forEach((family, clients) -> {
+            for (int port : node.clientPorts()) {
+                sources.put(new Counter(family, "PREROUTING", clients + data + "--dport " + port), CLIENTS);
+            }
+        });
+        sources.keySet().removeIf(counter -> !node.firewall().families().contains(counter.family()));
+        var counts = node.meter().read(sources.keySet());
+        Map<String, Long> packets = new HashMap<>();
+        sources.forEach(
+                (counter, source) -> packets.merge(source, counts.apply(counter).packets(), Long::sum));
+        return packets;
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Counts packets on a node with firewall rules that do nothing else. A rule is added when it is first read, and is
- * never reset, so faults that overlap can share it. The rules come after those that drop packets.
+ * never reset, so faults that overlap can share it. In its hook, it comes after the rules that drop packets.
  */
 final class PacketMeter {
     static final String CHAINS = "FAULTLINE_COUNT";

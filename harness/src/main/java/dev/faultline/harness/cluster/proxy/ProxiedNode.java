@@ -90,6 +90,10 @@ final class ProxiedNode {
                 .toList();
     }
 
+    List<Integer> clientPorts() {
+        return node.portsOr(ports).client();
+    }
+
     String gateway() {
         return gateway;
     }

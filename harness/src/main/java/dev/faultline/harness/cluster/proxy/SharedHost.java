@@ -115,7 +115,7 @@ public record SharedHost(String clients, int sshPort) {
         return "-m multiport --ports " + joined(systems(ports));
     }
 
-    private static String joined(Collection<Integer> ports) {
+    static String joined(Collection<Integer> ports) {
         return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 

@@ -3,11 +3,15 @@ package dev.faultline.harness.net.internal;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Network;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Counts the system's own packets, which may take other addresses and ports than the probes do. */
 public interface SystemTraffic {
+    /** The source of the packets that come from no other node. */
+    String CLIENTS = "";
+
     /** A network with real packets. */
     interface Source {
         SystemTraffic systemTraffic();
@@ -38,6 +42,9 @@ public interface SystemTraffic {
 
     /** Watches for requests from the clients of these nodes that pass no proxy. */
     Watch aroundClientProxies(Set<String> nodes);
+
+    /** By source node, the TCP packets with data that have come to a node since the first call, even if a fault dropped them. */
+    Map<String, Long> dataPackets(String node);
 
     /** The replies on the connections that the link's sender opens to its receiver. */
     ReplyPath replies(Link link);

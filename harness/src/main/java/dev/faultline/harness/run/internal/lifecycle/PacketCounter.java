@@ -2,10 +2,10 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.net.internal.ProxyRoutes;
+import dev.faultline.harness.net.internal.SystemTraffic;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ContainerTraffic;
@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,19 +33,12 @@ import org.slf4j.LoggerFactory;
  */
 final class PacketCounter implements Participant {
     private static final Logger LOG = LoggerFactory.getLogger(PacketCounter.class);
-    private static final String IPTABLES = "iptables -w 5 -t mangle ";
-    private static final String CHAIN = "FAULTLINE_DATA";
-
-    /** The source of the packets that come from no other container. */
-    private static final String APPLICATION = "";
-
     private static final Duration IDLE_MAX = Duration.ofSeconds(10);
 
     /** The count without load ends early once the load is known to have sent this many times as much. */
     private static final int CLEAR_FACTOR = 4;
 
     private final RunFolder folder;
-    private final Map<String, String> nodeByAddress = new ConcurrentHashMap<>();
     private final Map<String, List<Sample>> bySource = new HashMap<>();
     private final Map<List<String>, Sample> totals = new HashMap<>();
     private final ScheduledExecutorService timer =
@@ -57,36 +49,15 @@ final class PacketCounter implements Participant {
         this.folder = folder;
     }
 
-    /** The rules precede those that redirect or drop packets. An earlier run may have created their chain. */
+    /** The first count adds the counters. */
     @Override
     public void beforeLoad(Field field) {
-        field.cluster()
-                .each(
-                        field.cluster().nodes(),
-                        node -> node.shell()
-                                .exec("ip", "-o", "-4", "address", "show", "scope", "global")
-                                .orThrow()
-                                .lines()
-                                .forEach(line -> nodeByAddress.put(
-                                        line.replaceFirst(".* inet ([\\d.]+).*", "$1"), node.name())));
-        String append = " && " + IPTABLES + "-A " + CHAIN + " -p tcp --tcp-flags PSH PSH -j RETURN ";
-        String notOurs = ProxiedNetwork.TAKEN.stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(",", " -m multiport ! --ports ", ""));
-        field.cluster().each(field.cluster().nodes(), node -> {
-            StringBuilder script = new StringBuilder(IPTABLES + "-N " + CHAIN + " && " + IPTABLES
-                    + "-I PREROUTING ! -i lo -j " + CHAIN + "; " + IPTABLES + "-F " + CHAIN);
-            nodeByAddress.keySet().forEach(peer -> script.append(append + "-s " + peer + notOurs));
-            node.portsOr(field.system().ports()).client().forEach(port -> script.append(append + "--dport " + port));
-            node.shell().script("counting packets", script.toString()).orThrow();
-        });
+        field.cluster().each(field.cluster().nodes(), node -> count(field, node));
     }
 
     @Override
     public void loadStarted(Field field, long origin) {
-        sampleAll = () -> field.cluster()
-                .nodes()
-                .forEach(node -> sample(node, () -> field.clock().nanos() - origin));
+        sampleAll = () -> field.cluster().nodes().forEach(node -> sample(field, node, origin));
         var unused = timer.scheduleWithFixedDelay(() -> sampleAll.run(), 0, 1, TimeUnit.SECONDS);
     }
 
@@ -96,10 +67,10 @@ final class PacketCounter implements Participant {
         sampleAll.run();
     }
 
-    private synchronized void sample(Node node, LongSupplier time) {
+    private synchronized void sample(Field field, Node node, long origin) {
         try {
-            long now = time.getAsLong();
-            count(node).forEach((source, total) -> {
+            long now = field.clock().nanos() - origin;
+            count(field, node).forEach((source, total) -> {
                 Sample before = totals.put(List.of(source, node.name()), new Sample(node.name(), 0, now, total, false));
                 if (before != null && total > before.sent()) {
                     bySource.computeIfAbsent(source, any -> new ArrayList<>())
@@ -111,18 +82,8 @@ final class PacketCounter implements Participant {
         }
     }
 
-    /** The packets so far, by their source. A line has the count first, and the source address in its eighth column. */
-    private Map<String, Long> count(Node node) {
-        return node.shell()
-                .script("counting packets", IPTABLES + "-nvxL " + CHAIN)
-                .orThrow()
-                .lines()
-                .skip(2)
-                .map(line -> line.strip().split(" +", -1))
-                .collect(Collectors.toMap(
-                        words -> nodeByAddress.getOrDefault(words[7], APPLICATION),
-                        words -> Long.valueOf(words[0]),
-                        Long::sum));
+    private static Map<String, Long> count(Field field, Node node) {
+        return SystemTraffic.of(field.cluster().network()).orElseThrow().dataPackets(node.name());
     }
 
     @Override
@@ -134,7 +95,7 @@ final class PacketCounter implements Participant {
     @Override
     public synchronized void afterLoad(Field field) {
         Map<String, Double> idleRates = new ConcurrentHashMap<>();
-        Map<String, Double> means = ContainerTraffic.meanRates(bySource.getOrDefault(APPLICATION, List.of()));
+        Map<String, Double> means = ContainerTraffic.meanRates(bySource.getOrDefault(SystemTraffic.CLIENTS, List.of()));
         if (field.system() instanceof HasLeader led) {
             // The test's own queries for the leader come from this JVM, and are no load either.
             var unused = timer.scheduleWithFixedDelay(
@@ -168,10 +129,10 @@ final class PacketCounter implements Participant {
                 .orThrow()
                 .lines()
                 .count();
-        long before = count(node).getOrDefault(APPLICATION, 0L);
+        long before = count(field, node).getOrDefault(SystemTraffic.CLIENTS, 0L);
         long began = field.clock().nanos();
         DoubleSupplier bound = () -> 1e9
-                * (count(node).getOrDefault(APPLICATION, 0L) - before + connections)
+                * (count(field, node).getOrDefault(SystemTraffic.CLIENTS, 0L) - before + connections)
                 / (field.clock().nanos() - began);
         Await.until(
                 field.clock(), IDLE_MAX, Duration.ofMillis(500), () -> CLEAR_FACTOR * bound.getAsDouble() < underLoad);
@@ -180,7 +141,8 @@ final class PacketCounter implements Participant {
 
     private synchronized void write(Map<String, Double> idleRates) {
         Map<String, List<Sample>> fromPeers = new HashMap<>(bySource);
-        fromPeers.remove(APPLICATION);
-        new ContainerTraffic(bySource.getOrDefault(APPLICATION, List.of()), fromPeers, idleRates).write(folder);
+        fromPeers.remove(SystemTraffic.CLIENTS);
+        new ContainerTraffic(bySource.getOrDefault(SystemTraffic.CLIENTS, List.of()), fromPeers, idleRates)
+                .write(folder);
     }
 }

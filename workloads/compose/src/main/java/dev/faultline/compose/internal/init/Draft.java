@@ -285,8 +285,9 @@ public final class Draft {
         Stream<Integer> more = tier.patterns("more-peer-ports-from")
                 .flatMap(pattern -> tier.members.stream().flatMap(member -> member.portsAt(pattern).stream()));
         Stream<Integer> fixed = tier.words("more-peer-ports").stream().map(Integer::valueOf);
-        List<Integer> ports =
-                Stream.concat(tier.ports("peer-port").stream(), Stream.concat(fixed, more)).distinct().toList();
+        List<Integer> ports = Stream.concat(tier.ports("peer-port").stream(), Stream.concat(fixed, more))
+                .distinct()
+                .toList();
         if (ports.isEmpty() && tier.isCluster()) {
             List<Integer> published = tier.members.stream()
                     .flatMap(member -> member.service().ports().stream())
