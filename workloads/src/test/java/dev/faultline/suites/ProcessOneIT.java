@@ -38,8 +38,9 @@ class ProcessOneIT {
                 """.formatted(TutorialIT.baseImage(), STORE, settings.indent(4)));
         Path schedule =
                 Files.writeString(folder.resolve("faults.json"), "{\"version\": 2, \"faults\": [" + faults + "]}");
-        String command = "run --workload set --rate 20 --concurrency 2 --time-limit 8 --recovery-time 15s --seed 1 --system " + file
-                + " --schedule " + schedule;
+        String command =
+                "run --workload set --rate 20 --concurrency 2 --time-limit 8 --recovery-time 15s --seed 1 --system "
+                        + file + " --schedule " + schedule;
         Harness run = Harness.run(Files.createDirectory(folder.resolve("results")), command.split(" ", -1));
         assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
         return run;

@@ -8,9 +8,9 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.clock.NodeClock.Reading;
-import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.system.SystemUnderTest.Process;
+import dev.faultline.harness.system.internal.PortOwners;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +109,8 @@ final class ClockInjection implements Injection {
     }
 
     private void observeOthers(String name, Process main) {
-        PortOwners owners = PortOwners.on(field, field.cluster().node(name));
+        PortOwners owners =
+                PortOwners.on(field.cluster(), field.system(), field.cluster().node(name));
         Family family = Family.of(
                 clocks(name, main).others(),
                 requireNonNull(startedBefore.get(name)).others(),

@@ -7,9 +7,9 @@ import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.PortOwners;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,8 @@ final class KillInjection implements Injection {
      */
     private boolean stillListens(Node node) {
         return !(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof ProcessNamespaces)
-                && PortOwners.on(field, node).pids().stream().anyMatch(pid -> pid != 1);
+                && PortOwners.on(field.cluster(), field.system(), node).pids().stream()
+                        .anyMatch(pid -> pid != 1);
     }
 
     @Override

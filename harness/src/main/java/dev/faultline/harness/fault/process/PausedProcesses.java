@@ -4,10 +4,10 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.internal.PortOwners;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.PortOwners;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,7 +43,7 @@ final class PausedProcesses {
 
     /** Says which server is not among these processes; empty if none is known. */
     Optional<String> bypass() {
-        PortOwners owners = PortOwners.on(field, node);
+        PortOwners owners = PortOwners.on(field.cluster(), field.system(), node);
         return owners.bypassed(others) && owners.bypassed(Set.of(first.pid()))
                 ? Optional.of(owners.subject(node.name()) + " was not paused")
                 : Optional.empty();

@@ -1,10 +1,10 @@
-package dev.faultline.harness.fault.internal;
+package dev.faultline.harness.system.internal;
 
 import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.internal.ProcessNamespaces;
-import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.SystemUnderTest;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -19,16 +19,14 @@ public record PortOwners(List<Long> pids) {
     private static final Pattern PID = Pattern.compile(",pid=(\\d+),");
 
     /** Looks only at users' services. A product's client port may belong to a gateway that faults spare on purpose. */
-    public static PortOwners on(Field field, Node node) {
-        boolean service = field.cluster() instanceof ManagedProcesses
-                || field.system().needs().contains(Capability.CONTAINER_IMAGES);
-        String filter = node.portsOr(field.system().ports()).client().stream()
+    public static PortOwners on(Cluster cluster, SystemUnderTest system, Node node) {
+        boolean service = cluster instanceof ManagedProcesses || system.needs().contains(Capability.CONTAINER_IMAGES);
+        String filter = node.portsOr(system.ports()).client().stream()
                 .map(port -> "sport = :" + port)
                 .collect(Collectors.joining(" or "));
         String sockets = filter.isEmpty() || !service
                 ? ""
-                : ProcessNamespaces.exec(field.cluster(), node, "ss", "-Hltnp", filter)
-                        .out();
+                : ProcessNamespaces.exec(cluster, node, "ss", "-Hltnp", filter).out();
         return new PortOwners(PID.matcher(sockets)
                 .results()
                 .map(pid -> Long.valueOf(pid.group(1)))
