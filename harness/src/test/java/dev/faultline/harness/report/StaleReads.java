@@ -26,7 +26,7 @@ final class StaleReads {
 
     private static Optional<Violation> first(List<Call> calls) {
         List<Call> changes = calls.stream()
-                .filter(c -> c.written() != null && c.outcome() == Outcome.OK)
+                .filter(c -> written(c) != null && c.outcome() == Outcome.OK)
                 .sorted(Comparator.comparingLong(StaleReads::effect))
                 .toList();
         return calls.stream()
@@ -39,7 +39,7 @@ final class StaleReads {
     /** The change after the one that wrote the value, when it was done before the read was asked. */
     private static @Nullable Call replacement(Call read, List<Call> changes) {
         for (int i = 0; i + 1 < changes.size(); i++) {
-            if (read.value().equals(changes.get(i).written())) {
+            if (read.value().equals(written(changes.get(i)))) {
                 Call next = changes.get(i + 1);
                 return next.completedAt() < read.invokedAt() ? next : null;
             }
@@ -49,7 +49,7 @@ final class StaleReads {
 
     private static Violation violation(Call read, List<Call> calls, List<Call> changes) {
         Call writer = changes.stream()
-                .filter(c -> read.value().equals(c.written()))
+                .filter(c -> read.value().equals(written(c)))
                 .findFirst()
                 .orElseThrow();
         Call replacement = replacement(read, changes);
@@ -60,7 +60,7 @@ final class StaleReads {
         return new Violation(
                 key,
                 read.node() + " answered a read of key " + key + " with " + read.value() + ", although "
-                        + replacement.written() + " had replaced it "
+                        + written(replacement) + " had replaced it "
                         + Figures.duration(read.invokedAt() - replacement.completedAt()) + " earlier.",
                 read.completion(),
                 List.of(writer.index(), replacement.index(), read.index()),
@@ -75,7 +75,7 @@ final class StaleReads {
                 .sorted(Comparator.comparingLong(StaleReads::effect))
                 .toList()) {
             if (c.outcome() == Outcome.OK && effect(c) < effect(read)) {
-                value = c.written() == null ? value : String.valueOf(c.written());
+                value = written(c) == null ? value : String.valueOf(written(c));
                 order.add(new Step(c.index(), value));
             }
         }
@@ -85,4 +85,6 @@ final class StaleReads {
     private static long effect(Call call) {
         return call.reads() ? call.invokedAt() : call.invokedAt() + (call.completedAt() - call.invokedAt()) / 2;
     }
+
+private static @Nullable String written(Call call) { return call.reads() ? null : call.value().replaceAll("^\\[\\S+[ ,]+|]$", ""); }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.parts;
 
+import dev.faultline.checkers.explain.internal.PictureAssets;
 import dev.faultline.harness.internal.Digests;
 import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.report.Html;
@@ -24,17 +25,13 @@ public final class PageHead {
     public static void draw(Html html, String title, String icon, String script, String styles) {
         html.open("head").empty("meta", "charset", "utf-8");
         html.empty("meta", "name", "viewport", "content", "width=device-width,initial-scale=1");
-        html.empty("meta", "http-equiv", "Content-Security-Policy", "content", policy(script));
+        html.empty("meta", "http-equiv", "Content-Security-Policy", "content", PictureAssets.policy(script));
         html.leaf("title", title + " · Faultline");
         html.empty("link", "rel", "icon", "href", icon);
         html.open("style").verbatim(styles).close().close();
     }
 
-    /** A content security policy that allows only this script, and no network requests. */
-    private static String policy(String script) {
-        return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-" + sha256(script)
-                + "'; img-src data:; base-uri 'none'; form-action 'none'";
-    }
+    
 
     public static String icon(VerdictSign sign) {
         String colour = switch (sign) {
@@ -54,8 +51,5 @@ public final class PageHead {
         return Resources.text(PageHead.class, RESOURCES + name);
     }
 
-    private static String sha256(String text) {
-        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
-        return Base64.getEncoder().encodeToString(hash);
-    }
+    
 }

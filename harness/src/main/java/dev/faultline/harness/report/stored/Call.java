@@ -39,44 +39,11 @@ public record Call(
         return function.startsWith("read") || function.equals("r") || function.equals("get");
     }
 
-    /** The time by which it has certainly taken effect; {@link #NEVER} unless ok. */
-    public long certainAt() {
-        return outcome == Outcome.OK ? completedAt : NEVER;
-    }
-
-    /** Where its bar ends: at the completion, at the latest when the client gave up. */
-    public long drawnUntil(long timeoutNanos) {
-        return Math.min(completedAt, invokedAt + Math.max(timeoutNanos, 1));
-    }
-
     /** In words: {@code read → 56}, {@code write 66}, {@code cas 56 → 66}. */
     public String words() {
         return reads
                 ? outcome == Outcome.OK ? function + " → " + Shown.value(value) : function
                 : function + " " + effect();
-    }
-
-    /** Short, for a bar: {@code r56}, {@code w66}, {@code 56→66}. */
-    public String label() {
-        String tail = outcome == Outcome.INFO ? " unknown" : "";
-        if (reads) {
-            return outcome == Outcome.OK ? "r" + Shown.cut(value, 16) : "r" + tail;
-        }
-        if (PAIR.matcher(value).matches()) {
-            return Shown.cut(effect().replace(" → ", "→"), 24) + tail;
-        }
-        String initial = function.isEmpty() ? "" : function.substring(0, 1);
-        return initial + Shown.cut(value, 16) + tail;
-    }
-
-    /** The value that it writes to a register; null unless it is a write or a compare-and-set. */
-    @Nullable
-    public String written() {
-        if (function.equals("write")) {
-            return value;
-        }
-        Matcher pair = PAIR.matcher(value);
-        return function.equals("cas") && pair.matches() ? pair.group(2) : null;
     }
 
     private String effect() {
