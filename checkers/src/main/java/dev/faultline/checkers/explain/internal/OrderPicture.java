@@ -119,7 +119,7 @@ public final class OrderPicture {
                 capital(misfit.who()) + " sent it " + gap + " after that.",
                 misfit.bar(true));
         lanes.add(new Mark(Look.ALLOWED, "", since, newer.to(), "the value may be " + value));
-        lanes.add(new Mark(Look.FORBIDDEN, "", newer.to(), misfit.to(), "no later read may return " + value));
+        lanes.add(new Mark(Look.FORBIDDEN, "", newer.to(), misfit.to(), value + " is stale from here on"));
         lanes.add(new Mark(Look.GAP, misfit.row(), newer.to(), misfit.from(), gap + " later", misfit.id()));
         return "A read was stale: " + misfit.row() + (misfit.node().isEmpty() ? " got " : " returned ") + value
                 + subject + ", " + gap

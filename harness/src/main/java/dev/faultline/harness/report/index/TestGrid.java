@@ -114,7 +114,7 @@ final class TestGrid {
         }
         html.leaf(
                 "span",
-                track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "never failed",
+                track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "no failures",
                 "class",
                 track.last().failed() ? "bad" : "q");
         List<TestTrack.Problem> problems =

@@ -141,7 +141,7 @@ class NightlyHistoryTest {
         String tally = "failed " + modes.replace(".", "").length() + " of " + modes.length();
         String index = Files.readString(results.resolve("index.html"));
         String row = index.substring(index.indexOf("<h3>" + test)).split("</article>", 2)[0];
-        assertThat(row).contains(modes.matches("\\.+") ? "never failed" : tally);
+        assertThat(row).contains(modes.matches("\\.+") ? "no failures" : tally);
         assertThat(row.contains(">flaky<")).as(modes).isEqualTo(modes.matches(".*[^.]\\.+[^.].*"));
         assertThat(row.replaceAll("<[^>]*>|[^✓✕?]", ""))
                 .isEqualTo(modes.replace('.', '✓').replace('r', '?').replaceAll("[lu]", "✕"));
