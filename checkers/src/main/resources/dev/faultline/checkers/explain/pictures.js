@@ -50,7 +50,8 @@ const mountFigure = (figure, views, steps) => {
   const head = create('figcaption', '', heading, ...legendOf(view.drawing));
   const canvas = Object.assign(create('div', 'drawing'), {tabIndex: 0, role: 'img'});
   const draw = () => {
-    const [width, height] = [canvas.clientWidth, getComputedStyle(canvas).overflowY === 'auto' ? canvas.clientHeight : 260];
+    const scrolls = getComputedStyle(canvas).overflowY === 'auto';
+    const [width, height] = [canvas.clientWidth, scrolls ? canvas.clientHeight : 260];
     if (!width) return;
     heading.replaceChildren(view.caption, create('span', '', ' · ' + view.note));
     canvas.ariaLabel = view.caption + '. The numbered steps describe this picture.';
@@ -60,6 +61,8 @@ const mountFigure = (figure, views, steps) => {
       ? drawCycle(svg, view.drawing, steps, width, height)
       : drawLanes(svg, view.drawing, view, steps, width, height);
     svg.setAttribute('viewBox', `0 0 ${width} ${Math.floor(used)}`);
+    // Slightly smaller text is better than a scroll bar.
+    if (scrolls && used < height * 1.2) svg.style.maxHeight = '100%';
   };
   if (views.length > 1) {
     const button = toggle('All operations, to scale', false, () => {
@@ -69,6 +72,7 @@ const mountFigure = (figure, views, steps) => {
     });
     head.append(button);
   }
+  if ('rows' in view.drawing) figure.style.setProperty('--rows', String(view.drawing.rows.length));
   figure.prepend(head, canvas);
   draw();
   // Drawing may change the canvas's height, which an observer must not do within its own frame.

@@ -86,5 +86,7 @@ final class StaleReads {
         return call.reads() ? call.invokedAt() : call.invokedAt() + (call.completedAt() - call.invokedAt()) / 2;
     }
 
-private static @Nullable String written(Call call) { return call.reads() ? null : call.value().replaceAll("^\\[\\S+[ ,]+|]$", ""); }
+    private static @Nullable String written(Call call) {
+        return call.reads() ? null : call.value().replaceAll("^\\[\\S+[ ,]+|]$", "");
+    }
 }

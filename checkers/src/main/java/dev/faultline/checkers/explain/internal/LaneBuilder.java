@@ -71,7 +71,8 @@ public final class LaneBuilder {
         List<Scene.Fault> proved = faults.stream().filter(Scene.Fault::proved).toList();
         for (Scene.Fault fault : proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
             String delay = fault.effectFrom() > fault.from() ? ", in effect by " + scene.at(fault.effectFrom()) : "";
-String detail = PictureText.capital(scene.period(fault.from(), fault.to())) + delay + ". Its effect was proved.";
+            String detail =
+                    PictureText.capital(scene.period(fault.from(), fault.to())) + delay + ". Its effect was proved.";
             insert(
                     fault.action(),
                     detail,

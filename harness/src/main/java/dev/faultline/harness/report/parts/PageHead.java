@@ -1,7 +1,6 @@
 package dev.faultline.harness.report.parts;
 
 import dev.faultline.checkers.explain.internal.PictureAssets;
-import dev.faultline.harness.internal.Digests;
 import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.report.Html;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +30,6 @@ public final class PageHead {
         html.open("style").verbatim(styles).close().close();
     }
 
-    
-
     public static String icon(VerdictSign sign) {
         String colour = switch (sign) {
             case VALID -> "#0b6e63";
@@ -50,6 +47,4 @@ public final class PageHead {
     public static String resource(String name) {
         return Resources.text(PageHead.class, RESOURCES + name);
     }
-
-    
 }

@@ -44,7 +44,7 @@ final class CheckPicture {
                 .filter(result -> result.outcome() == Outcome.TRUE)
                 .reduce((earlier, later) -> later);
         held.ifPresent(last -> lanes.step(
-                "The check held", "It was last true " + when(scene, last) + ".", mark(Look.PIN, last, "true")));
+                "The check held", "It was last seen true " + when(scene, last) + ".", mark(Look.PIN, last, "true")));
         String state = eventually ? "still false after the recovery" : "false";
         String printed = decisive.output().isEmpty() ? "nothing." : Shown.cut(decisive.output(), 200);
         lanes.step(

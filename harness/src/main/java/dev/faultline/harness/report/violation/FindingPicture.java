@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Shows a violation that cites no operation, over the requests and faults of the whole run. */
 record FindingPicture(RunData run, Scene scene) {
@@ -27,17 +28,24 @@ record FindingPicture(RunData run, Scene scene) {
     Picture of(FailedStarts.Failure failure) {
         String node = run.name(failure.node(), 40);
         String error = Objects.requireNonNullElse(failure.firstError(), "").strip();
-        Optional<Scene.Fault> fault = scene.faults().stream()
-                .filter(one -> one.targets().contains(node))
-                .reduce((earlier, later) -> later);
+        // A kill is proved only once its node runs again, so this step cannot wait for a proof.
+        Optional<Scene.Fault> fault = IntStream.range(0, scene.faults().size())
+                .filter(i ->
+                        failure.after().startsWith(run.faults().faults().get(i).name() + " "))
+                .mapToObj(scene.faults()::get)
+                .findFirst();
         long since = fault.map(Scene.Fault::effectTo).orElse(0L);
         LaneBuilder lanes = new LaneBuilder(scene);
+        fault.ifPresent(one -> lanes.step(
+                one.action(),
+                "At " + scene.at(one.from()) + ".",
+                new Mark(Look.FAULT, "", one.from(), one.to(), one.label())));
         lanes.step(
                 node + " did not start again",
                 Pictures.headline(failure.how())
                         + (error.isEmpty() ? "" : "\nIts first error: " + Shown.cut(error, 300)),
                 new Mark(Look.WRONG, node, since, run.end(), "cannot start"));
-        lanes.faultSteps(fault.stream().toList());
+
         List<Line> log = new ArrayList<>();
         if (!error.isEmpty()) {
             log.add(new Line("first error", error, true, -1));

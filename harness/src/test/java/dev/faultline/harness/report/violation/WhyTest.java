@@ -90,7 +90,7 @@ class WhyTest {
         assertThat(text(why("checks", Map.of("anomalies", Map.of("\"sums\"", "")))))
                 .contains(
                         "at 1.000 s true: 0\nat 3.000 s false: &lt;i&gt;\nat 4.000 s false: 7",
-                        "last true at 2.000 s",
+                        "last seen true at 2.000 s",
                         "When it ran at 3.000 s");
     }
 
@@ -109,6 +109,8 @@ class WhyTest {
         Why why = why("restart", Map.of());
 
         assertThat(why.headline()).isEqualTo("n1 cannot start after F1 (kill n1): bad checksum");
+        assertThat(why.markers().get(0).at())
+                .isEqualTo(RunReader.read(folder).faults().faults().get(0).healStart());
         assertThat(text(why)).contains("first error bad checksum", "exiting", "It exited 3 times.");
     }
 }

@@ -27,7 +27,7 @@ class WitnessTest {
         assertThat(calls.at(0))
                 .isEqualTo(new Call(0, -1, 3, "n2", "cas", "a", "[4 5]", 1, 9, Outcome.INFO, null, false));
         assertThat(calls.at(0).words()).isEqualTo("cas 4 → 5");
-        
+
         assertThat(calls.at(1).words()).isEqualTo("read → 5");
         assertThat(calls.ofKey("\"a\"")).hasSize(2);
     }
