@@ -109,7 +109,7 @@
     <spotbugs-annotations.version>4.0.2</spotbugs-annotations.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy.version>2.1.11</toxiproxy.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
     <curator.version>5.9.0</curator.version>
     <metrics.version>4.2.37</metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
