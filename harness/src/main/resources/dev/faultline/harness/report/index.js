@@ -1,8 +1,14 @@
 'use strict';
 // The page is complete without this script. It adds: search for text, choices kept in the address, the count shown, ages.
-const $ = (s, e = document) => e.querySelector(s), $$ = (s, e = document) => [...e.querySelectorAll(s)];
+/** @param {string} selector of an element that the page always has @param {ParentNode} root */
+const $ = (selector, root = document) => /** @type {HTMLElement} */ (root.querySelector(selector));
+/** @param {string} selector */
+const $$ = selector => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 const rows = $$('.r'), texts = rows.map(r => r.textContent.toLowerCase());
-const names = ['system', 'workload', 'verdict', 'fault', 'text'], field = n => $('#f-' + n), count = $('#f-count');
+const names = ['system', 'workload', 'verdict', 'fault', 'text'], count = $('#f-count');
+/** @param {string} name */
+const field = name => /** @type {HTMLInputElement | HTMLSelectElement} */ ($('#f-' + name));
+/** @param {number} n */
 const commas = n => n.toLocaleString('en-US');
 for (const e of $$('.script')) e.hidden = false;
 
@@ -23,8 +29,9 @@ const keep = () => {
 const restore = () => {
   const chosen = new URLSearchParams(location.hash.slice(1));
   for (const n of names) {
-    field(n).value = chosen.get(n) ?? '';
-    if (field(n).selectedIndex === -1) field(n).selectedIndex = 0;
+    const control = field(n);
+    control.value = chosen.get(n) ?? '';
+    if (control instanceof HTMLSelectElement && control.selectedIndex === -1) control.selectedIndex = 0;
   }
   apply();
 };
@@ -34,13 +41,14 @@ addEventListener('hashchange', restore);
 restore();
 
 // ---- ages
+/** @param {number} seconds */
 const age = seconds => {
-  for (const [unit, size] of [['d', 86400], ['h', 3600], ['min', 60]])
+  for (const [unit, size] of Object.entries({d: 86400, h: 3600, min: 60}))
     if (seconds >= size) return Math.floor(seconds / size) + '\u00a0' + unit + ' ago';
   return 'just now';
 };
 const now = Date.now();
-for (const t of $$('time')) {
+for (const t of document.querySelectorAll('time')) {
   t.title = t.textContent + ' UTC';
   t.textContent = age((now - Date.parse(t.dateTime)) / 1000);
 }
@@ -48,11 +56,11 @@ for (const t of $$('time')) {
 // ---- what only ./faultline serve has: each run as a zip, and rows that are redrawn while a run goes on
 if (document.documentElement.hasAttribute('data-served')) {
   for (const r of rows) {
-    const run = /^\.\/([^/]+\/[^/]+)\//.exec($('.rs a', r).getAttribute('href'));
-    if (run) r.lastElementChild.append(Object.assign(document.createElement('a'), {className: 'zip', href: '/runs/' + run[1] + '.zip', textContent: 'zip'}));
+    const run = /^\.\/([^/]+\/[^/]+)\//.exec($('.rs a', r).getAttribute('href') ?? '');
+    if (run) r.lastElementChild?.append(Object.assign(document.createElement('a'), {className: 'zip', href: '/runs/' + run[1] + '.zip', textContent: 'zip'}));
   }
   const again = () => {
-    const idle = !document.hidden && document.activeElement === document.body && getSelection().isCollapsed;
+    const idle = !document.hidden && document.activeElement === document.body && getSelection()?.isCollapsed;
     if (idle) location.reload(); else setTimeout(again, 5000);
   };
   if ($('.r .running')) setTimeout(again, 5000);

@@ -238,6 +238,19 @@ class ViewerIT {
     }
 
     @Test
+    void all_runs_leads_to_the_index_also_from_the_links_to_the_latest_run() throws IOException {
+        RunFolder stored = StoredRuns.begun(folder, "linked", Instant.EPOCH);
+        Report.write(stored);
+        stored.finished();
+
+        for (String directory : List.of("latest", "etcd-register/latest")) {
+            open(folder.resolve(directory + "/report.html").toUri(), "");
+            assertThat(browser.value("document.querySelector('.about a').href").asText())
+                    .isEqualTo(folder.resolve("index.html").toUri().toString());
+        }
+    }
+
+    @Test
     void overlapping_faults_are_drawn_below_each_other() throws IOException {
         KnownFaults known = new KnownFaults()
                 .add("kill", "n1", 1000, 5000)

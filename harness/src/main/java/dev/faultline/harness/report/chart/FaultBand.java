@@ -37,7 +37,12 @@ record FaultBand(
         return new FaultBand(
                 span.id(),
                 Shown.value(fault.name()),
-                Shown.value(fault.summary()),
+                Shown.value(fault.summary())
+                        + (span.tookEffect()
+                                ? ""
+                                : span.proved()
+                                        ? " (refused)"
+                                        : fault.healEnd() == null ? " (not healed)" : " (not proved)"),
                 ViewerData.seconds(span.from()),
                 ViewerData.seconds(span.to()),
                 span.tookEffect()

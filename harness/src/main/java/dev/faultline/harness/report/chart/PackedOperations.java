@@ -58,7 +58,7 @@ record PackedOperations(
 
     /**
      * @param wrong the history indexes of the operations in violations
-     * @param room the characters that the columns and the chunks may take
+     * @param room the characters that the chunks may take
      */
     static PackedOperations of(RunData run, Set<Long> wrong, long room) {
         Calls calls = run.calls();
@@ -66,7 +66,7 @@ record PackedOperations(
         String columns = columns(run, wrong, tickNanos);
         List<Integer> order = chunksByInterest(run, wrong);
         List<@Nullable String> chunks = new ArrayList<>(Collections.nCopies(order.size(), null));
-        long left = room - columns.length();
+        long left = room;
         for (int number : order) {
             String chunk = chunk(calls, number);
             left -= chunk.length();

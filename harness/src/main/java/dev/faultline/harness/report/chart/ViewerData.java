@@ -10,7 +10,6 @@ import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.internal.ReplyLog;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,17 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the viewer's script draws, as JSON. Times in it are seconds. */
 public final class ViewerData {
+    /** The values of about 250,000 operations on registers. A browser must parse all of them before it can draw. */
+    private static final int VALUE_BYTES_MAX = 1_500_000;
+
     /** @param at negative for a violation without a time, such as a missed objective */
     private record Marker(String label, double at, double from, double to) {}
 
     private ViewerData() {}
 
-    /**
-     * @param room the bytes that it should not exceed
-     * @return JSON that is safe inside a script element
-     */
-    public static String of(RunData run, Why why, long room) {
-        long end = Math.max(1_000_000_000, run.end());
+    /** Returns JSON that is safe inside a script element. */
+    public static String of(RunData run, Why why) {
+        // A final check can find its violation after the history has ended.
+        long end =
+                why.markers().stream().mapToLong(Why.Marker::at).reduce(Math.max(1_000_000_000, run.end()), Math::max);
         double loadSeconds = run.load().extend(run.test()).timeLimitSeconds();
         StoryRecord story = run.story();
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
@@ -52,7 +53,7 @@ public final class ViewerData {
                 why.markers().stream()
                         .map(marker -> new Marker(
                                 Shown.value(marker.label()),
-                                marker.at() > 0 ? seconds(Math.min(end, marker.at())) : -1,
+                                marker.at() > 0 ? seconds(marker.at()) : -1,
                                 seconds(marker.from()),
                                 seconds(marker.to())))
                         .toList());
@@ -60,9 +61,7 @@ public final class ViewerData {
         data.put("charts", new LineCharts(run, end).charts());
         data.put("trace", story == null ? null : SequenceDiagram.of(story));
         data.put("requests", requests(run));
-        data.put(
-                "operations",
-                PackedOperations.of(run, why.wrong(), room - json(data).getBytes(StandardCharsets.UTF_8).length));
+        data.put("operations", PackedOperations.of(run, why.wrong(), VALUE_BYTES_MAX));
         return json(data);
     }
 

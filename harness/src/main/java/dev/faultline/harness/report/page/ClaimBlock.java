@@ -11,6 +11,7 @@ import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
         long end = Math.max(1, run.end());
         html.open("div", "id", "claims")
                 .open("h2")
-                .text("What this run shows ")
+                .text("Claims and their evidence ")
                 .leaf("span", "the time that a claim is about")
                 .close();
         for (ClaimRecord claim : run.verdict().claims()) {
@@ -64,7 +65,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             mark(html.open("a", link.toArray(String[]::new)), claim)
                     .leaf("em", claim.state().words());
             html.open("span")
-                    .leaf("b", Prose.sentence(claim.statement()))
+                    .leaf("b", Prose.sentence(claim.statement() + (claim.state() == State.SHOWN ? "" : "?")))
                     .text(" ")
                     .leaf("span", reasons(claim), "class", "q")
                     .close();
@@ -83,15 +84,35 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
     /** One line that stays in sight below a picture, and links to the full claims. */
     void drawSummary(Html html) {
         html.open("nav", "class", "claim-summary scripted", "aria-label", "Claims");
+        List<ClaimRecord> unchecked = new ArrayList<>();
         for (ClaimRecord claim : run.verdict().claims()) {
-            mark(html.open("a", "href", "#claim-" + claim.code(), "class", look(claim)), claim);
-            html.text(topic(claim).name()
-                            + (claim.state() == State.SHOWN
-                                    ? ""
-                                    : ": " + claim.state().words()))
-                    .close();
+            if (claim.state() == State.NOT_CHECKED) {
+                unchecked.add(claim);
+            } else {
+                link(
+                        html,
+                        claim,
+                        topic(claim).name()
+                                + (claim.state() == State.SHOWN
+                                        ? ""
+                                        : ": " + claim.state().words()));
+            }
+        }
+        if (!unchecked.isEmpty()) {
+            link(
+                    html,
+                    unchecked.get(0),
+                    unchecked.stream()
+                            .map(claim -> topic(claim).name().toLowerCase(Locale.ROOT))
+                            .collect(Collectors.joining(", ", "Not checked: ", "")));
         }
         html.close();
+    }
+
+    private static void link(Html html, ClaimRecord claim, String text) {
+        mark(html.open("a", "href", "#claim-" + claim.code(), "class", look(claim)), claim)
+                .text(text)
+                .close();
     }
 
     private List<Period> periods(String code, long end) {
@@ -118,10 +139,11 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
         return TOPICS.getOrDefault(claim.code(), new Topic(claim.statement(), "#all"));
     }
 
-    private static String reasons(ClaimRecord claim) {
+    /** An unknown run lists all its problems beside the claims. */
+    private String reasons(ClaimRecord claim) {
         Stream<String> reasons = switch (claim.state()) {
             case SHOWN -> claim.evidence().stream();
-            case VIOLATED, NOT_SHOWN -> claim.problems().stream();
+            case VIOLATED, NOT_SHOWN -> claim.problems().stream().limit(run.invalid() ? Long.MAX_VALUE : 1);
             case NOT_CHECKED -> claim.notChecked().stream().limit(1);
         };
         return Shown.cut(reasons.map(Prose::sentence).collect(Collectors.joining(" ")), 600);

@@ -20,7 +20,13 @@ record Header(RunData run) {
     private static final int SENTENCE_CHARS = 200;
 
     void draw(Html html, String verdict, String sentence, boolean finished) {
-        html.open("div", "id", "verdict").open("div", "class", "title");
+        html.open(
+                        "div",
+                        "id",
+                        "verdict",
+                        "data-directory",
+                        run.test().system() + "-" + run.test().workload())
+                .open("div", "class", "title");
         html.leaf("strong", verdict, "class", "verdict").leaf("h1", TestName.of(run), "id", "test");
         html.open("p", "class", "about")
                 .text(about())

@@ -17,7 +17,6 @@ import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.story.StoryBlock;
 import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.store.MetricsRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,8 +27,6 @@ import java.util.Optional;
  * turns the panes into tabs, and draws the timeline from {@link ViewerData}.
  */
 public final class Page {
-    /** The values of operations get the room that the rest of the page leaves. */
-    private static final int PAGE_BYTES_MAX = 9_500_000;
 
     private final RunData run;
     private final Why why;
@@ -172,12 +169,12 @@ public final class Page {
     /** Without its data, the script leaves the page as a plain document. */
     private String end() {
         html.close().close();
-        long room = (long) PAGE_BYTES_MAX - html.toString().getBytes(StandardCharsets.UTF_8).length;
+
         Block data = new Block(
                 "data",
                 "Timeline",
                 into -> into.open("script", "type", "application/json", "id", "data")
-                        .verbatim(ViewerData.of(run, why, room))
+                        .verbatim(ViewerData.of(run, why))
                         .close());
         return html.add(data.draw()).close().close().toString();
     }

@@ -5,7 +5,6 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.store.CauseGroup;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
@@ -40,6 +39,7 @@ final class Summary {
     /** The causes of an unknown verdict that say more than their group. */
     private static final Map<String, String> OBSTACLES = Map.ofEntries(
             Map.entry("nothing-tested", "the run could not have shown a violation"),
+            Map.entry("never-succeeded", "at least one kind of operation never succeeded"),
             Map.entry("fault-missing", "a requested fault was not injected"),
             Map.entry("disk-unused", "the system did not use the disk that failed"),
             Map.entry("faults-refused", "every fault was refused"),
@@ -121,6 +121,11 @@ final class Summary {
                 .findFirst();
     }
 
+    /** A cause in a few words; empty for a cause of release 0.5 or older. */
+    static Optional<String> title(VerdictRecord.Reason cause) {
+        return Optional.ofNullable(cause.group()).map(group -> OBSTACLES.getOrDefault(cause.code(), group.sentence()));
+    }
+
     private String obstacle() {
         FaultsRecord.Recovery recovery = run.faults().recovery();
         if (run.verdict().findings().isEmpty()) {
@@ -131,9 +136,9 @@ final class Summary {
         }
         Optional<VerdictRecord.Reason> first = run.verdict().causes().stream().findFirst();
         String code = first.map(VerdictRecord.Reason::code).orElse("");
-        Optional<CauseGroup> group = first.map(VerdictRecord.Reason::group);
-        if (group.isPresent()) {
-            return OBSTACLES.getOrDefault(code, group.get().sentence());
+        Optional<String> title = first.flatMap(Summary::title);
+        if (title.isPresent()) {
+            return title.get();
         }
         // Without groups, the causes are in no useful order.
         if (run.faults().faults().stream()

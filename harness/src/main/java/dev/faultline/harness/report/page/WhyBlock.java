@@ -9,7 +9,10 @@ import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.VerdictLines;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first tab. A violation opens on its picture. Any other run opens on its claims, beside its limits or its remedies. */
@@ -62,17 +65,17 @@ record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
                 (causes.size() > CAUSES_MAX ? "the first " + CAUSES_MAX + " of " : "")
                         + Figures.count(causes.size(), "cause", "causes"));
         html.close().open("ol", "class", "causes");
-        for (int i = 0; i < Math.min(CAUSES_MAX, causes.size()); i++) {
-            html.open("li").leaf("b", Shown.cut(Prose.sentence(causes.get(i).sentence()), 800));
-            html.leaf(
-                            "p",
-                            "What to do: " + causes.get(i).remedy(),
-                            "class",
-                            "q",
-                            "id",
-                            i == 0 ? "advice" : "advice" + i)
-                    .close();
-        }
+        // Causes with the same remedy, such as one for each kind of request, share an item.
+        Map<String, List<Reason>> byRemedy = causes.stream()
+                .limit(CAUSES_MAX)
+                .collect(Collectors.groupingBy(Reason::remedy, LinkedHashMap::new, Collectors.toList()));
+        byRemedy.forEach((remedy, alike) -> {
+            html.open("li");
+            Summary.title(alike.get(0)).ifPresent(title -> html.leaf("b", Prose.sentence(title)));
+            alike.forEach(cause -> html.leaf("p", Shown.cut(Prose.sentence(cause.sentence()), 800), "class", "q"));
+            html.open("p", remedy.equals(causes.get(0).remedy()) ? new String[] {"id", "advice"} : new String[0]);
+            html.leaf("b", "What to do: ").text(remedy).close().close();
+        });
         html.close();
     }
 }

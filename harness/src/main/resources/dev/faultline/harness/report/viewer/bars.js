@@ -14,7 +14,8 @@ export function drawBars(axis, bars, top, height) {
     const y = top + height * (bar.top ?? 0);
     const size = top + height * (1 - (bar.bottom ?? 0)) - y;
     if (LINE_LOOKS.includes(bar.look)) return line(left, y + size / 2, left + width, y + size / 2, bar.look);
-    const label = size < 9 || bar.look === 'polled' ? '' : fitted(bar.label, width - 4) || fitted(bar.label.split(/[,:]/)[0], width - 4);
+    const words = textWidth(bar.label) < width - 4 ? bar.label : bar.label.split(',')[0];
+    const label = size < 9 || bar.look === 'polled' ? '' : fitted(words, width - 4);
     return [rect(left, y, width, size, bar.look, {rx: 2}), text(left + 5, y + size / 2 + 3.5, label, 'tiny')];
   });
 }

@@ -33,7 +33,7 @@ export function drawFaultLabels(axis, top) {
     const left = axis.x(fault.from);
     const width = Math.max(3, axis.x(fault.to) - left);
     const y = top + lines[n] * FAULT_LINE_HEIGHT;
-    const title = `${fault.name} ${fault.proved ? '' : '(no effect shown) '}${fault.summary}`;
+    const title = `${fault.name} ${fault.summary}`;
     const next = run.faults[lines.indexOf(lines[n], n + 1)];
     const inside = fitted(title, width - 10);
     const beside = fitted(title, axis.x(next?.from ?? axis.to) - left - width - 10);

@@ -1,5 +1,5 @@
 // Connects the page's plain HTML and the pictures of the Why tab with the selection.
-import {fill} from './dom.js';
+import {byId, fill, findAll} from './dom.js';
 import {revealing, selectFault, selectOperation, showAround, widened} from './navigation.js';
 import {positionOf} from './operations.js';
 import {run} from './run.js';
@@ -51,7 +51,16 @@ function selectFromPicture({op, from, to, tab}) {
   else if (tab) select({tab, range: null, op: null});
 }
 
+/** The link results/latest is one level above the run that it leads to, so relative links from it need a detour. */
+function correctLinksFromLatest() {
+  const [parent, name] = location.pathname.split('/').slice(-3);
+  const directory = encodeURIComponent(byId('verdict').dataset.directory ?? '');
+  if (!['latest', 'current'].includes(name) || parent === directory) return;
+  for (const link of findAll('#verdict .about a')) link.setAttribute('href', `../${directory}/${name}/${link.getAttribute('href')}`);
+}
+
 export function listenToLinks() {
+  correctLinksFromLatest();
   let picture = 0;
   document.addEventListener('click', clickOnPage);
   document.addEventListener('faultline:select', event => selectFromPicture(/** @type {CustomEvent} */ (event).detail));

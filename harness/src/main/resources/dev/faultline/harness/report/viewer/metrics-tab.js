@@ -35,7 +35,9 @@ export class MetricsTab {
     const rows = run.operations.functions.map((name, n) => requestRow(name, selected.filter(i => operations.function[i] === n)));
     fill(this.selection,
       html('h2', {}, 'Requests in the selection'),
-      table('numbers', ['operation', 'sent', ...run.operations.replies, 'p50', 'p99', 'max'], rows));
+      selected.length === 0
+        ? html('p', {}, 'No client sent a request here.')
+        : table('numbers', ['operation', 'sent', ...run.operations.replies, 'p50', 'p99', 'max-ok'], rows));
   }
 }
 

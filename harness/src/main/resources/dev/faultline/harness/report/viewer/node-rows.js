@@ -36,7 +36,8 @@ export class NodeRows {
   draw() {
     const {axis, rowHeight} = this;
     const fullCount = this.requests.fullCount();
-    const errors = findAll('.log [data-in~=errors]').filter(row => axis.shows(Number(row.dataset.t)));
+    // Of a long log, the page prefers the lines near faults. Marking those would suggest that errors occur only there.
+    const errors = findAll('.log:not(.partial) > [data-in~=errors]').filter(row => axis.shows(Number(row.dataset.t)));
     return run.nodes.map((node, row) => {
       const top = this.top + row * rowHeight;
       const base = top + this.barHeight;
