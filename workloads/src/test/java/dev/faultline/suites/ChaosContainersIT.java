@@ -54,7 +54,6 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
-import org.testcontainers.lifecycle.Startables;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Faults on containers that Testcontainers runs, with a client in this JVM. */
@@ -426,10 +425,12 @@ class ChaosContainersIT {
                 new ChaosContainers().cluster("redis", 1, "replica", "primary").leader("redis", () -> "primary");
         try (var replica = redis(chaos, "replica").withNetwork(network);
                 var primary = redis(chaos, "primary").withNetwork(network).withNetworkAliases("primary")) {
-            Startables.deepStart(replica, primary).join();
+            replica.withCreateContainerCmdModifier(
+                    command -> command.withEntrypoint((SERVER + " --replicaof primary " + PORT).split(" ")));
+            primary.start();
             var writes = new InetSocketAddress(primary.getHost(), primary.getFirstMappedPort());
             send(writes, "CONFIG SET repl-diskless-sync-delay 0");
-            send(new InetSocketAddress(replica.getHost(), replica.getFirstMappedPort()), "REPLICAOF primary " + PORT);
+            replica.start();
             Chaos test = chaos.register(
                     key -> number(send(writes, "GET " + key)),
                     (key, value) -> send(writes, "SET " + key + " " + value));
@@ -452,7 +453,7 @@ class ChaosContainersIT {
             PrintStream out = new PrintStream(pooled.getOutputStream(), true, UTF_8);
             var unused = timer.scheduleAtFixedRate(() -> out.print("PING\r\n"), 0, 700, TimeUnit.MILLISECONDS);
 
-            assertThatThrownBy(brief(CHAOS.set(embedded::add, () -> List.copyOf(embedded)), 5, "pause@db")::run)
+            assertThatThrownBy(brief(CHAOS.set(embedded::add, () -> List.copyOf(embedded)), 8, "pause@db")::run)
                     .hasMessageContainingAll("UNKNOWN", "sent nothing to db");
         } finally {
             timer.shutdownNow();

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -39,13 +40,15 @@ final class PacketCounter implements Participant {
     private static final int CLEAR_FACTOR = 4;
 
     private final RunFolder folder;
+    private final BooleanSupplier stopped;
     private final Map<String, List<Sample>> bySource = new HashMap<>();
     private final Map<List<String>, Sample> totals = new HashMap<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> Daemons.create("packet-counter", task));
     private volatile Runnable sampleAll = () -> {};
 
-    PacketCounter(RunFolder folder) {
+    PacketCounter(RunFolder folder, BooleanSupplier stopped) {
+        this.stopped = stopped;
         this.folder = folder;
     }
 
@@ -94,6 +97,9 @@ final class PacketCounter implements Participant {
 
     @Override
     public synchronized void afterLoad(Field field) {
+        if (stopped.getAsBoolean()) {
+            return; // After Ctrl-C, a build tool soon kills this JVM.
+        }
         Map<String, Double> idleRates = new ConcurrentHashMap<>();
         Map<String, Double> means = ContainerTraffic.meanRates(bySource.getOrDefault(SystemTraffic.CLIENTS, List.of()));
         if (field.system() instanceof HasLeader led) {

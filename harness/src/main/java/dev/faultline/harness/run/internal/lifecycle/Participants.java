@@ -51,7 +51,7 @@ public final class Participants {
             all.add(requests);
         }
         if (test.system() instanceof ServesOneApplication) {
-            all.add(new PacketCounter(run.folder));
+            all.add(new PacketCounter(run.folder, run::isStopped));
         }
         all.add(new TierHealthChecks(test));
         if (!test.monitoring().equals(Monitoring.NONE)) {
