@@ -3,6 +3,7 @@ package dev.faultline.harness.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HealthCheck;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
@@ -44,7 +45,7 @@ class ProcessNamespaceIT {
     private Field field;
     private Node node;
 
-    private record Script(String text) implements Guest {
+    private record Script(String text, HealthCheck check) implements Guest {
         @Override
         public String image() {
             return Containerized.nodeImage();
@@ -52,12 +53,13 @@ class ProcessNamespaceIT {
 
         @Override
         public void configure(CreateContainerCmd command, Node node, Cluster cluster) {
-            command.withEntrypoint("sh", "-c", text).withStopTimeout(1);
+            command.withEntrypoint("sh", "-c", text).withStopTimeout(1).withHealthcheck(check);
         }
     }
 
     private static Systems running(String script) {
-        return Systems.of("server", any -> new Script(script)).ports(Ports.client(80));
+        return Systems.of("server", any -> new Script(script, new HealthCheck()))
+                .ports(Ports.client(80));
     }
 
     private void start(Systems definition) {
@@ -122,13 +124,35 @@ class ProcessNamespaceIT {
     }
 
     @Test
-    void pkill_on_the_node_kills_process_1() {
+    void a_failing_health_check_that_signals_process_1_fails_until_it_passes() {
+        HealthCheck check = new HealthCheck()
+                .withTest(List.of("CMD-SHELL", "test -e /tmp/well || { kill 1; exit 1; }"))
+                .withInterval(Duration.ofSeconds(2).toNanos());
+        start(Systems.of("server", any -> new Script("exec " + SERVER, check)).ports(Ports.client(80)));
+        Guests guests = Guests.of(field.cluster());
+        await(() -> guests.checkFailure(node).isPresent());
+
+        assertThat(guests.checkFailure(node)).isPresent();
+        guests.exec(node, Duration.ofSeconds(10), List.of("touch", "/tmp/well")).orThrow();
+        assertThat(guests.checkFailure(node)).isEmpty();
+    }
+
+    private void assertPkillReachesTheNode() {
+        long pid = node.shell().daemon("/dev/null", List.of("sleep", "4711"));
+        node.shell().exec("pkill", "-f", "^sleep 4711").orThrow();
+        await(() -> !node.shell().exec("test", "-e", "/proc/" + pid + "/exe").ok());
+    }
+
+    @Test
+    void pkill_on_the_node_kills_process_1_and_the_nodes_own_processes() {
         start(running("exec " + SERVER));
         await(() -> field.system().ready(node));
 
         assertThat(node.shell().exec("pkill", "-9", "other").exit()).isEqualTo(1);
+        assertPkillReachesTheNode();
         node.shell().exec("pkill", "-9", "server").orThrow();
 
         await(() -> field.system().process(node).isEmpty());
+        assertPkillReachesTheNode();
     }
 }

@@ -169,7 +169,7 @@ final class DockerCluster
 
     @Override
     public Optional<String> checkFailure(Node node) {
-        return guests.claimCheck(node) ? Guests.super.checkFailure(node) : Optional.empty();
+        return guests.checkIfDue(node, () -> Guests.super.checkFailure(node));
     }
 
     @Override

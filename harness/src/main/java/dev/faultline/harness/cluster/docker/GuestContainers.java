@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -63,7 +64,7 @@ final class GuestContainers {
      * @param filled whether the image's initial data has been copied to that disk
      * @param started whether it has been started before
      * @param check its health check, if it has one
-     * @param checksApart the least time from a start or a check to the next check
+     * @param checksApart the least time from a start or a passed check to the next check
      * @param checkedAt the time of that start or check
      * @param policy the declared restart policy, which is withheld from Docker
      */
@@ -201,15 +202,25 @@ final class GuestContainers {
         return Optional.ofNullable(made.get(node.name())).flatMap(Made::check);
     }
 
-    /** Returns whether the health check may run now, and notes that it does. */
-    boolean claimCheck(Node node) {
+    /**
+     * Runs the health check if it is due, and returns its failure. A failed check stays due, or the node would count as
+     * healthy a moment later. It has sent its signal already, so repeating it does no further harm.
+     */
+    Optional<String> checkIfDue(Node node, Supplier<Optional<String>> check) {
         Made container = made.get(node.name());
         if (container == null || container.checksApart().isZero()) {
-            return true;
+            return check.get();
         }
-        long last = container.checkedAt().get();
-        return clock.nanos() - last >= container.checksApart().toNanos()
-                && container.checkedAt().compareAndSet(last, clock.nanos());
+        awaitStart(node);
+        if (clock.nanos() - container.checkedAt().get()
+                < container.checksApart().toNanos()) {
+            return Optional.empty();
+        }
+        Optional<String> failure = check.get();
+        if (failure.isEmpty()) {
+            container.checkedAt().set(clock.nanos());
+        }
+        return failure;
     }
 
     /** Reads a setting for which the client library has no accessor. */

@@ -1,12 +1,14 @@
 package dev.faultline.harness.cluster.proxy;
 
 import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.proxy.PacketMeter.Counter;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.internal.Detours.Finding;
 import dev.faultline.harness.net.internal.ReplyPath;
 import dev.faultline.harness.net.internal.SystemTraffic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +39,7 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
     /** Matches the data from other hosts that NAT has not redirected. */
     private static final String UNTRANSLATED = "! -i lo -m conntrack ! --ctstate DNAT " + Rules.DATA;
 
-    private enum Kind {
+    enum Kind {
         /** Packets that the fault should have hit. */
         ESCAPED,
         /** Packets to a port that has a proxy. */
@@ -48,9 +50,15 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
     }
 
     /** A counter on a node, for the packets that it exchanges with one address of a peer. */
-    private record Flow(Kind kind, ProxiedNode node, ProxiedNode peer, String address, Counter counter) {
+    record Flow(Kind kind, ProxiedNode node, ProxiedNode peer, String address, Counter counter) {
         boolean joins(Link link) {
             return List.of(node.name(), peer.name()).containsAll(List.of(link.from(), link.to()));
+        }
+
+        /** Equal ports alone do not show this: services that call each other's client ports often have the same ones. */
+        boolean joinsReplicas() {
+            Ports ports = node.ownPorts();
+            return ports.equals(peer.ownPorts()) && Collections.disjoint(ports.client(), ports.peer());
         }
     }
 
@@ -139,13 +147,15 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
     }
 
     /**
-     * A system chooses the ports that get faults, so other traffic voids a proof only if the fault met nothing. Nodes
-     * that use their proxies towards a leader may exchange nothing but gossip over UDP, which no setting could change.
+     * A system chooses the ports that get faults, so other traffic voids a proof only if those ports are unused. Two
+     * followers may exchange nothing but gossip, so among replicas their use on another link counts too. The same
+     * holds for UDP, which no setting could change.
      */
-    private static Optional<Finding> onOtherPorts(Link link, Map<Flow, Long> packets) {
+    static Optional<Finding> onOtherPorts(Link link, Map<Flow, Long> packets) {
         long tcp = sum(packets, flow -> flow.kind == Kind.DIRECT_TCP && flow.joins(link));
         long udp = sum(packets, flow -> flow.kind == Kind.UDP && flow.joins(link));
-        boolean held = sum(packets, flow -> flow.kind == Kind.PROXIED && (tcp == 0 || flow.joins(link))) > 0;
+        boolean gossip = tcp == 0 || sum(packets, flow -> flow.joins(link) && flow.joinsReplicas()) > 0;
+        boolean held = sum(packets, flow -> flow.kind == Kind.PROXIED && (gossip || flow.joins(link))) > 0;
         String what = tcp > 0 ? tcp + " packets to TCP ports that are not peer ports" : udp + " UDP packets";
         String summary = "the fault missed " + (held ? "some" : "ALL") + " traffic between " + link.from() + " and "
                 + link.to() + ": " + what;

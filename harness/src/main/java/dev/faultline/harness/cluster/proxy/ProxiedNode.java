@@ -90,8 +90,12 @@ final class ProxiedNode {
                 .toList();
     }
 
+    Ports ownPorts() {
+        return node.portsOr(ports);
+    }
+
     List<Integer> clientPorts() {
-        return node.portsOr(ports).client();
+        return ownPorts().client();
     }
 
     String gateway() {

@@ -103,6 +103,9 @@ sub attach {
 
 sub first_line { open my $file, '<', shift or return ''; return scalar <$file> }
 
+# A pattern that matches nothing in the application may mean a process that a fault started on the node.
+sub pkill_on_node { exec '/usr/bin/pkill', @ARGV if $0 =~ m{/pkill$} }
+
 my @command = ($0 =~ m{/(p?kill|faultline-clock)$}, @ARGV);
 exec '/bin/kill', @ARGV if $0 =~ m{/kill$} && $ARGV[-1] ne '1';    # Other IDs are those of the node's own processes.
 if ("@command" eq 'main') {
@@ -113,6 +116,7 @@ if ("@command" eq 'main') {
 socket my $socket, $AF_UNIX, $SOCK_SEQPACKET, 0 or die "socket: $!\n";
 serve($socket) if "@command" eq 'serve';
 unless (connect $socket, $ADDRESS) {
+    pkill_on_node();
     warn "the application container has exited, or its helper was killed\n";
     exit 4;
 }
@@ -120,4 +124,5 @@ transfer($SENDMSG, $socket, "@command" eq 'attach' ? 'true' : join("\0", @comman
 # The helper ends with process 1, so a fatal signal may get no answer.
 my ($code, $proc) = transfer($RECVMSG, $socket, "\0" x 8, -1) or exit($command[0] =~ /^p?kill$/ ? 0 : 4);
 attach($proc) if "@command" eq 'attach';
+pkill_on_node() if $code == 1;
 exit $code;
