@@ -85,9 +85,9 @@ class ReportTest {
         ParsedPage page = ParsedPage.of(Page.render(run));
         assertThat(page.text("why")).contains(run.verdict().sentence().replace('\u00a0', ' '));
         assertThat(page.text("why"))
-                .containsSubsequence("Write 496 succeeded", "replaced 496", "A later read still returned 496")
+                .containsSubsequence("A write of 496 succeeded", "replaced 496", "A later read still returned 496")
                 .contains("Why this is not a false alarm", "and the stale read do not overlap")
-                .contains("F2 cut n4, n5 off from n1, n2, n3", "Its effect was proved.")
+                .contains("F2 cut n4 and n5 off from n1, n2 and n3", "Its effect was proved.")
                 .doesNotContain("0 of 600 datagrams");
         assertThat(page.text("faults")).contains("0 of 600 datagrams on the 12 cut links");
         assertThat(page.text("metrics")).containsPattern("timeout[0-9]+ fail, [0-9]+ info");
@@ -121,7 +121,7 @@ class ReportTest {
                 .contains("the last read lacks it")
                 .contains("Process " + shows.process() + " on " + shows.node())
                 .doesNotContain("No order", "no valid order");
-        assertThat(page.data().at("/markers/0/at").asDouble()).isCloseTo(lost.completedAt() / 1e9, within(1e-6));
+        assertThat(page.data().at("/markers/0/at").asDouble()).isCloseTo(lost.invokedAt() / 1e9, within(1e-6));
     }
 
     @Test
