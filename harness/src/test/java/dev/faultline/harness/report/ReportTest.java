@@ -118,7 +118,7 @@ class ReportTest {
                 .contains(lost.words())
                 .contains("acknowledged and gone")
                 .contains("does not have it")
-                .contains("the last read lacks it")
+                .contains("The last read lacks it.")
                 .contains("Process " + shows.process() + " on " + shows.node())
                 .doesNotContain("No order", "no valid order");
         assertThat(page.data().at("/markers/0/at").asDouble()).isCloseTo(lost.invokedAt() / 1e9, within(1e-6));

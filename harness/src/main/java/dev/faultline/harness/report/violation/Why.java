@@ -9,6 +9,7 @@ import dev.faultline.checkers.explain.internal.Scene;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.ViolatingCalls;
 import dev.faultline.harness.store.RunFolder;
@@ -89,7 +90,9 @@ public final class Why {
                         .with(List.of(
                                 fold(
                                         "In the checkers’ words",
-                                        Stream.concat(Stream.of(verdict.sentence()), verdict.story().stream())
+                                        Stream.concat(
+                                                        Stream.of(verdict.sentence()),
+                                                        verdict.story().stream().map(Prose::sentence))
                                                 .toList()),
                                 fold(Figures.count(others.size(), "more violation", "more violations"), others))));
     }
