@@ -60,6 +60,14 @@ class StoredByReleaseTest {
                     .isEqualTo(then.violations().stream()
                             .map(v -> org.assertj.core.groups.Tuple.tuple(v.key(), v.culprit()))
                             .toList());
+            assertThat(run.report())
+                    .content()
+                    .contains(then.verdict().toUpperCase(Locale.ROOT))
+                    .doesNotContain("could not be read", "could not be drawn");
+            if (now.sentence().contains("acknowledged elements were lost")
+                    || now.sentence().startsWith("not serializable")) {
+                assertThat(run.report()).content().containsAnyOf("\"look\":\"CROSS\"", "\"cards\":");
+            }
         }
     }
 

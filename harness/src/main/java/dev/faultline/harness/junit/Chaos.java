@@ -18,6 +18,7 @@ import dev.faultline.harness.store.internal.CheckRecord.When;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.NamedCheck;
 import dev.faultline.harness.system.internal.NamedCheck.Answer;
+import dev.faultline.harness.system.internal.UserAssertions;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -266,6 +267,13 @@ public final class Chaos {
         void run() throws Exception;
     }
 
+    /** An expression such as {@code assertThat(rows).isEmpty()}. One that only returns data could never fail, so the run refuses it. */
+    @FunctionalInterface
+    public interface Assertion {
+        @Nullable
+        Object evaluate() throws Exception;
+    }
+
     /** A {@linkplain #control(String, Block) control} that needs the nodes. */
     @FunctionalInterface
     public interface Control {
@@ -280,6 +288,11 @@ public final class Chaos {
     /** Like {@link #always(String, Callable)}, for a check that only asserts. */
     public Chaos always(String name, Block assertions) {
         return always(name, cluster -> passes(assertions));
+    }
+
+    /** Like {@link #always(String, Block)}, for a single assertion. */
+    public Chaos always(String name, Assertion assertion) {
+        return always(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
     }
 
     /** Like {@link #always(String, Callable)}, for a check that needs the nodes. */
@@ -297,6 +310,11 @@ public final class Chaos {
         return eventually(name, cluster -> passes(assertions));
     }
 
+    /** Like {@link #eventually(String, Block)}, for a single assertion. */
+    public Chaos eventually(String name, Assertion assertion) {
+        return eventually(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
+    }
+
     /** Like {@link #eventually(String, Callable)}, for a check that needs the nodes. */
     public Chaos eventually(String name, Condition condition) {
         return check(name, When.EVENTUALLY, condition);
@@ -310,6 +328,11 @@ public final class Chaos {
     /** Like {@link #sometimes(String, Callable)}, for a check that only asserts. */
     public Chaos sometimes(String name, Block assertions) {
         return sometimes(name, cluster -> passes(assertions));
+    }
+
+    /** Like {@link #sometimes(String, Block)}, for a single assertion. */
+    public Chaos sometimes(String name, Assertion assertion) {
+        return sometimes(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
     }
 
     /** Like {@link #sometimes(String, Callable)}, for a check that needs the nodes. */
@@ -355,6 +378,9 @@ public final class Chaos {
             try {
                 return Answer.of(condition.holds(cluster) ? Outcome.TRUE : Outcome.FALSE, "");
             } catch (AssertionError e) {
+                if (!UserAssertions.isFailure(e)) {
+                    throw e;
+                }
                 return Answer.of(Outcome.FALSE, Objects.requireNonNullElse(e.getMessage(), ""));
             }
         };

@@ -112,6 +112,40 @@ class NamedChecksTest {
     }
 
     @Test
+    void a_check_that_only_returns_data_is_refused() {
+        List<String> duplicates = List.of();
+
+        assertThatThrownBy(chaos().always("no duplicates", duplicates::size)::run)
+                .hasMessageContainingAll("no duplicates", "Integer", "return a boolean");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "jdk.internal.net.http.Http1Exchange, valid",
+        "jdk.internal.reflect.NativeConstructorAccessorImpl, invalid"
+    })
+    void an_assertion_of_the_jdk_itself_is_only_a_failed_request(String origin, String verdict) throws Exception {
+        AssertionError error = new AssertionError();
+        error.setStackTrace(new StackTraceElement[] {new StackTraceElement(origin, "run", null, 1)});
+        AtomicInteger calls = new AtomicInteger();
+        Write load = id -> {
+            if (calls.incrementAndGet() == 3) {
+                throw new IOException(error);
+            }
+        };
+
+        ChaosRun run = Chaos.repeat(new Memory.System(), cluster -> load)
+                .sometimes("called", () -> calls.get() > 3)
+                .rate(500)
+                .timeLimit(Duration.ofSeconds(2))
+                .results(results)
+                .expect(verdict)
+                .run();
+
+        assertThat(run.verdict().verdict()).isEqualTo(verdict);
+    }
+
+    @Test
     void a_control_needs_its_check_and_nodes_that_may_be_damaged() {
         assertThatThrownBy(chaos().always("a", () -> true).control("a", () -> {})::run)
                 .hasMessageContaining("allowControls()");

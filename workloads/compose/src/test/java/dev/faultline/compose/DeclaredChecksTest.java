@@ -71,6 +71,9 @@ class DeclaredChecksTest {
             cat f               | expect: exit 0    | ''   | row   | TRUE      | false
             cat f               | when: always      | 1    | 2     | TRUE      | false
             cat f               | when: always      | true | false | FALSE     | false
+            cat f               | when: always      | t/   | f/    | FALSE     | false
+            cat f               | expect: output    | true | true/false/ | FALSE | false
+            cat f               | expect: output    | a/   | a/f/  | TRUE      | false
             grep done f         | when: eventually  | ''   | done  | TRUE      | false
             test ! -s f; true   | when: always      | ''   | row   | FAILED    | false
             false; test ! -s f  | when: always      | ''   | ''    | TRUE      | true
@@ -89,6 +92,20 @@ class DeclaredChecksTest {
                         .outcome())
                 .isEqualTo(outcome);
         assertThat(baseline.gap().contains("set -e")).isEqualTo(lenient);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [bash, -c, "test ! -e f; true"]
+            "# It mustn't exist.\\ntest ! -e f\\ntest -n 'a'"
+            """)
+    void a_script_stops_at_its_first_failure_however_it_is_written(String script) throws Exception {
+        Baseline baseline = baseline("run: {local: " + script + "}", 1234);
+        Files.createFile(directory.resolve("f"));
+
+        Answer answer = baseline.later().evaluate(null, entry(1234), Duration.ofSeconds(20));
+
+        assertThat(answer.outcome()).isEqualTo(Outcome.FAILED);
     }
 
     @Test

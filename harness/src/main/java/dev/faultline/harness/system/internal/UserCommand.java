@@ -55,13 +55,14 @@ public record UserCommand(
     /** The same script, but it stops at its first failing command. Anything else is returned unchanged. */
     public UserCommand stoppingAtFailure() {
         boolean script = arguments.size() == 3
-                && arguments.subList(0, 2).equals(List.of(SHELL, "-c"))
+                && arguments.get(0).matches("(.*/)?(a|ba|da)?sh")
+                && arguments.get(1).equals("-c")
                 && arguments
                         .get(2)
-                        .replaceAll("'[^']*'|\"[^\"]*\"", "x")
+                        .replaceAll("(?<!\\S)#.*|\\\\.|'[^']*'|\"[^\"]*\"", "x")
                         .strip()
                         .matches("(?s)(?!set -e).*[;\n].+");
-        return script ? withArguments(SHELL, "-ec", arguments.get(2)) : this;
+        return script ? withArguments(arguments.get(0), "-ec", arguments.get(2)) : this;
     }
 
     /** Another command that runs in the same place. */

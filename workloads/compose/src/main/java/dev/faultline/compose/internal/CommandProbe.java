@@ -129,6 +129,6 @@ public record CommandProbe(
         if ((error && result.ok()) || (condition.testsOutput() && output.isEmpty() && !quiet)) {
             return Outcome.NO_ANSWER;
         }
-        return expected.isEmpty() && output.strip().equalsIgnoreCase("false") ? Outcome.FALSE : condition.on(output);
+        return expected.isEmpty() && CommandCondition.saysFalse(output) ? Outcome.FALSE : condition.on(output);
     }
 }

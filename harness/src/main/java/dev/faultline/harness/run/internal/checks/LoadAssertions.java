@@ -9,6 +9,7 @@ import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
 import dev.faultline.harness.store.internal.CheckRecord.Phase;
 import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.system.internal.UserAssertions;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -65,7 +66,7 @@ final class LoadAssertions implements Participant {
                     // A future wraps an assertion that failed on another thread.
                     Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                             .limit(DEPTH_MAX)
-                            .filter(AssertionError.class::isInstance)
+                            .filter(UserAssertions::isFailure)
                             .findFirst()
                             .ifPresent(failure -> store(call, failure));
                     throw e;

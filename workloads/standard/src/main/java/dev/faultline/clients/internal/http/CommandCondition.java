@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.clients.internal.http.Condition.Truth;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -40,6 +41,13 @@ public final class CommandCondition {
         return Clause.explain(text, outcome, answer);
     }
 
+    /** Whether the output consists of booleans, of which one is false. jq prints one for each element, and psql prints t or f. */
+    public static boolean saysFalse(String output) {
+        List<String> words = List.of(output.strip().split("[\\s|]+"));
+        return words.stream().allMatch(word -> word.matches("t|f|(?i:true|false)"))
+                && words.stream().anyMatch(word -> word.matches("f|(?i:false)"));
+    }
+
     public int exitCode() {
         return exitCode;
     }
@@ -60,7 +68,7 @@ public final class CommandCondition {
         JsonNode content = json.orElseGet(() -> new TextNode(output.strip()));
         return clauses.stream()
                 .map(clause -> clause.on(content, json.isPresent()))
-                .reduce(Truth.of(!tests.equals("output") || !output.strip().equalsIgnoreCase("false")), Truth::and)
+                .reduce(Truth.of(!tests.equals("output") || !saysFalse(output)), Truth::and)
                 .outcome();
     }
 }

@@ -42,7 +42,7 @@ record Condition(String status, Set<Clause> tests) {
         Matcher form = FORM.matcher(text.strip());
         boolean hasStatus = form.matches() && form.group(1) != null;
         String tests = switch (form.group(3)) {
-            case "output" -> "output matches \\S";
+            case "output" -> "output matches \\S and output!=false";
             case "no-output" -> "output=";
             default -> form.group(3);
         };

@@ -48,6 +48,7 @@ class ConditionTest {
             /a matches ^x=\\d+$  | {"a": "x=12"}        | {"a": "x=12a"}
             output matches in sync | all in sync        | behind
             $=<ok/>              | <ok/>                | <no/>
+            output               | true                 | false
             no-output            | ``                   | row
             """)
     void a_condition_means_the_same_for_replies_and_commands(String text, String right, String wrong)
