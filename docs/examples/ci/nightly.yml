@@ -16,4 +16,4 @@ jobs:
       - uses: OWNER/faultline/.github/actions/run@main
         with:
           command: nightly
-          arguments: --matrix matrix.txt --budget 2h
+          arguments: compose.yaml --budget 2h

@@ -105,7 +105,7 @@ class DocumentedExamplesTest {
     void the_spring_tutorial_shows_the_test_of_the_example_project() throws IOException {
         assertThat(Files.readString(Path.of("src/it/spring-orders/src/test/java/com/example/orders/OrdersIT.java")))
                 .contains(Manual.blocks(Path.of("docs/start/spring-boot.md"), "java")
-                        .get(0));
+                        .get(1));
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The findings page is the output of {@code list --found}, without the commands of the weaknesses. Its last two sections are written by hand. */
+/** The findings page is the output of {@code list --found}, without intermittent weaknesses and the commands of the others. Its last two sections are written by hand. */
 class FindingsPageTest {
     private static final String NOTE =
             "\n\n<!-- FindingsPageTest generates this page, except for its last two sections, from the matrix.txt files. -->\n\n";
@@ -18,8 +18,9 @@ class FindingsPageTest {
 
     @Test
     void the_page_is_current() throws IOException {
-        String page =
-                found.lines().filter(line -> !line.startsWith("    ")).collect(Collectors.joining("\n", "", "\n"));
+        String page = found.lines()
+                .filter(line -> !line.startsWith("    ") && !line.startsWith("- *Intermittent:*"))
+                .collect(Collectors.joining("\n", "", "\n"));
 
         Path file = Manual.TOP.resolve("docs/reference/findings.md");
         String present = Manual.text(file);

@@ -17,7 +17,7 @@ final class SettingsPage {
             <!-- SettingsSchemaTest generates this page from the JSON Schema. -->
 
             These keys stand under `x-faultline` in a [Compose file](../your-system/compose.md), or at the top of `faultline.yaml` \
-            for [Kubernetes](../your-system/kubernetes.md). Only `client` is required.
+            for [Kubernetes](../your-system/kubernetes.md). You need `client` or `load`, and with several groups `entry`.
 
             For completion and validation in an editor, run `./faultline init --schema > faultline.schema.json`. \
             In VS Code, then set `"yaml.schemas": {"./faultline.schema.json": ["compose.yaml", "faultline.yaml"]}`.

@@ -32,7 +32,7 @@ public final class TableText {
             ## Weaknesses of the built-in systems
 
             Most of these are documented behavior. The parentheses give the [options](systems.md) of the test.
-            `./faultline list --found` prints the full commands, and `./faultline list verdicts` also lists the tests that pass.
+            `./faultline list --found` prints the full commands and the intermittent failures, and `./faultline list verdicts` also lists the tests that pass.
             """;
 
     /** How the description of a row begins that tests Faultline and says nothing new about a product. */

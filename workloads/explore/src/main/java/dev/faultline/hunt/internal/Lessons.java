@@ -15,7 +15,9 @@ final class Lessons {
     static final Duration HOLD_MIN = Duration.ofSeconds(10);
     private static final Duration HOLD_MAX = Duration.ofSeconds(40);
     private static final Duration AGE_MIN = Duration.ofSeconds(30);
+    /** The time under load before the first fault doubles up to this limit, until a node creates a new file meanwhile. */
     private static final Duration AGE_MAX = Duration.ofMinutes(2);
+
     private static final int CRASHES_MAX = 2;
     private static final int PROMISING_ROUNDS = 6;
     private static final int SETBACKS_MAX = 4;

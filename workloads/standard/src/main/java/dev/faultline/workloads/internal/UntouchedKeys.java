@@ -60,6 +60,7 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
     private static final int FIRST_READ = 32;
 
     private static final int RECENT_MAX = 128;
+    /** The final reads cover at most this many untouched keys. */
     private static final int READ_MAX = 100;
 
     /** The same load, with writes of untouched keys in between. */

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * can: in its effect, its kind of call, its type of file, its file and its provocation. Not thread-safe.
  */
 final class TrialOrder {
+    /** A sweep tries a point with one effect at no more than this many occurrences of its call. */
     private static final int OCCURRENCES_MAX = 6;
+
     private static final int MISSES_MAX = 3;
     private static final int FOLLOWERS_MAX = 3;
     private static final long SLOW_RESTART_MILLIS = 5000;

@@ -167,7 +167,7 @@ final class SettingOptions {
                 repeated(
                         Setting.OBJECTIVES,
                         "METRIC<BOUND",
-                        "A bound on a metric, such as recovery<10s or availability>=99%%. Use <, <=, > or >=, and"
+                        "A bound on a metric, such as rto<10s or availability>=99%%. Use <, <=, > or >=, and"
                                 + " quote it for the shell. Repeat the option or use commas for several bounds.",
                         "A run whose metric is outside the bound is invalid. If the metric cannot be measured, the verdict is"
                                 + " unknown."),
