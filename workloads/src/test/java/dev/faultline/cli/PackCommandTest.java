@@ -164,6 +164,14 @@ class PackCommandTest {
             """);
         Files.writeString(project.resolve("db.conf"), "login Pk4/left-behind");
         Files.writeString(project.resolve("results/latest/old.log"), "GET /?p=Pk4%2Fleft-behind");
+        Path history = project.resolve("results/latest/history.edn");
+        // Only the compressed operations have the end of a long value.
+        String value = "\"" + "x".repeat(200) + " Pk4/left-behind\"";
+        String cleaned = Files.readString(history);
+        Files.writeString(history, cleaned.replaceFirst("(:ok, .*:read, :value \\[\\S+) [^]]+", "$1 " + value));
+        faultline("report", "latest");
+        Files.writeString(history, cleaned);
+        assertThat(history.resolveSibling("report.html")).content().doesNotContain("left-behind");
         ComposeInputs inputs = new ComposeInputs(project.toString(), "", List.of(), List.of(), List.of("compose.yaml"));
         Files.writeString(
                 project.resolve("results/latest/inputs.json"), inputs.asFile().get("inputs.json"));
@@ -175,8 +183,10 @@ class PackCommandTest {
         pack.add("--allow-secrets");
         assertThat(Finished.of(project, Map.of(), pack).exitsWith(0).lines())
                 .filteredOn(line -> line.startsWith("  warning"))
-                .containsExactly(
-                        "  warning    project/db.conf contains a secret", "  warning    old.log contains a secret");
+                .containsExactlyInAnyOrder(
+                        "  warning    report.html contains a secret",
+                        "  warning    project/db.conf contains a secret",
+                        "  warning    old.log contains a secret");
     }
 
     private void storeSystem(String options) throws IOException {

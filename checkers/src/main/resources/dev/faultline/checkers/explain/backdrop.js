@@ -21,7 +21,9 @@ export const drawFaultLabels = (parent, faults, marks, axis, top) => {
   const named = all.filter(mark => mark.step || all.length <= LABELLED_FAULTS_MAX);
   const extents = named.map(mark => {
     const width = textWidth(mark.text, 'bold') + (mark.step ? BADGE : 0) + 4;
-    const left = within(axis.x(mark.from) + 6, axis.left, axis.right - width);
+    // A fault's step follows those that ended before it took effect, and so does its label.
+    const after = marks.filter(other => other.step && mark.step && other.step < mark.step).map(other => other.from);
+    const left = within(axis.x(Math.max(...after) > mark.from ? faults[all.indexOf(mark)].effectFrom : mark.from) + 6, axis.left, axis.right - width);
     return [left, left + width];
   });
   const levels = levelsOf(extents, Infinity);
@@ -45,6 +47,7 @@ export const drawFault = (parent, fault, rows, axis, top, bottom) => {
     if (fault.cutOff.includes(row.name) !== fault.cutOff.includes(rows[i + 1].name)) {
       const [start, end] = [axis.x(fault.effectFrom), axis.x(fault.effectTo)];
       stroke(parent, 'fault-edge', `M${start} ${row.base + 14}` + 'l4 -4l4 4'.repeat(Math.max(0, end - start) / 8));
+      label(parent, 'right sand', end - 2, row.base + 26, 'network cut', end - start);
     }
   });
 };

@@ -18,8 +18,12 @@ const CARD_HEIGHT = CARD_HEAD + 2 * CARD_SLOT + 22;
 const ROW_GAP = 46;
 const RETURN_MARGIN = 26;
 
-/** @type {(count: number, width: number, top: number) => Place[]} */
-const placeCards = (count, width, top) => {
+/** @type {(cycle: Cards, index: number) => ?Edge} */
+const edgeInto = ({cards, omitted}, index) => (index === 0 && omitted ? null : cards[(index || cards.length) - 1].edge);
+
+/** @type {(cycle: Cards, width: number, top: number) => Place[]} */
+const placeCards = (cycle, width, top) => {
+  const count = cycle.cards.length;
   const columns = within(Math.floor(width / 280), 1, count === 4 ? 2 : count);
   const gap = columns === 2 ? width / 5 : 104;
   const cardWidth = Math.min(300, (width - RETURN_MARGIN - 2 - gap * (columns - 1)) / columns);
@@ -28,9 +32,9 @@ const placeCards = (count, width, top) => {
     const row = Math.floor(i / columns);
     const column = row % 2 ? columns - 1 - i % columns : i % columns;
     const y = top + row * (CARD_HEIGHT + ROW_GAP);
-    // Neighbours swap their slots, so that the arrow between them is level.
-    const slots = [y + CARD_HEAD + CARD_SLOT / 2, y + CARD_HEAD + CARD_SLOT * 1.5];
-    const [enters, leaves] = columns > 1 && i % 2 === 0 ? slots.reverse() : slots;
+    // The steps keep their order in the transaction. One that causes both edges is in the middle.
+    const order = Math.sign((cycle.cards[i].edge.reason.source?.position ?? 0) - (edgeInto(cycle, i)?.reason.target?.position ?? 0));
+    const [enters, leaves] = [-order, order].map(side => y + CARD_HEAD + CARD_SLOT * (1 + side / 2));
     return {x: left + column * (cardWidth + gap), y, width: cardWidth, enters, leaves};
   });
 };
@@ -58,7 +62,7 @@ const drawCard = (parent, {who, outcomeUnknown, edge}, incoming, mark, place) =>
   label(parent, 'bold huge', x + 14, y + 27, edge.from);
   label(parent, 'right', x + width - 14, y + 24, who, width - 76);
   if (source) drawStep(parent, place, place.leaves, source, edge.missed ? 'missed ' + (edge.reason.target?.value ?? 'it') : '');
-  if (target) drawStep(parent, place, place.enters, target, '');
+  if (target && place.enters !== place.leaves) drawStep(parent, place, place.enters, target, '');
   if (!source && !target) label(parent, 'bold large', x + 16, y + CARD_HEAD + CARD_SLOT, mark.text, width - 32);
   const hidden = ((source ?? target)?.steps ?? 0) - new Set([source?.position, target?.position].filter(Boolean)).size;
   const notes = [outcomeUnknown && 'outcome unknown', hidden && `${hidden} other step${hidden > 1 ? 's' : ''} hidden`];
@@ -72,9 +76,9 @@ const drawEdge = (parent, text, mark, from, to, adjacent) => {
     const [middle, words] = [(start + end) / 2, text.split(' ')];
     const fits = textWidth(text, 'bold') < Math.abs(end - start) - 20;
     const lines = fits ? [text] : [words.slice(-2).join(' '), words.slice(0, -2).join(' ')];
-    arrow(parent, [[start, from.leaves], [end, to.enters]]);
+    arrow(parent, [[start, from.leaves], [middle, from.leaves], [middle, to.enters], [end, to.enters]]);
     badge(parent, mark, middle - 10, from.leaves);
-    lines.forEach((line, i) => label(parent, 'bold centred', middle, from.leaves - 16 - 13 * i, line));
+    lines.forEach((line, i) => label(parent, 'bold centred', middle, Math.min(from.leaves, to.enters) - 16 - 13 * i, line));
     return;
   }
   const [x, bottom] = [from.x + from.width / 3, from.y + CARD_HEIGHT];
@@ -110,14 +114,13 @@ const drawTimes = (svg, {cards, timed}, steps, places, top) => {
 export const drawCycle = (svg, cycle, steps, width, height) => {
   const {cards, omitted} = cycle;
   const last = cards.length - 1;
-  const places = placeCards(cards.length, width, cards.length > 3 ? 2 : within((height - 280) / 2, 2, 30));
-  cards.forEach((card, i) => {
-    const incoming = i === 0 && omitted ? null : cards[i === 0 ? last : i - 1].edge;
-    drawCard(groupOf(svg, steps[i]), card, incoming, steps[i], places[i]);
-  });
+  const places = placeCards(cycle, width, cards.length > 3 ? 2 : within((height - 280) / 2, 2, 30));
+  cards.forEach((card, i) => drawCard(groupOf(svg, steps[i]), card, edgeInto(cycle, i), steps[i], places[i]));
+  // Unless both arrows of a pair are level and apart, the second one goes around.
+  const crossing = places[0].enters === places[0].leaves || places[0].enters !== places[last].leaves;
   cards.forEach((card, i) => {
     const text = i === last && omitted ? `and ${omitted} more edges` : card.edge.label;
-    drawEdge(groupOf(svg, steps[i]), text, steps[i], places[i], places[(i + 1) % cards.length], i < last || last === 1);
+    drawEdge(groupOf(svg, steps[i]), text, steps[i], places[i], places[(i + 1) % cards.length], i < last || (last === 1 && !crossing));
   });
   const bottom = places[last].y + CARD_HEIGHT + 40;
   return cards.every((_, i) => steps[i].op >= 0) ? drawTimes(svg, cycle, steps, places, bottom) : bottom;

@@ -4,6 +4,7 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.faultline.harness.report.page.ViewerAssets;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -83,12 +84,20 @@ final class Site implements HttpHandler {
         }
     }
 
-    /** Serves the index. */
+    /** Serves the index, and the viewer's script and styles under the routes of release 0.5. */
     private boolean page(List<String> names, Answer answer) throws IOException {
         if (names.size() != 1) {
             return false;
         }
         String name = names.get(0);
+        if (List.of("live.js", "live.css", "report.css").contains(name)) {
+            boolean script = name.endsWith(".js");
+            answer.bytes(
+                    script ? "text/javascript; charset=utf-8" : "text/css; charset=utf-8",
+                    Answer.FOREIGN,
+                    (script ? ViewerAssets.SCRIPT : ViewerAssets.STYLES).getBytes(StandardCharsets.UTF_8));
+            return true;
+        }
 
         Optional<byte[]> drawn = name.isEmpty() || name.endsWith(".html")
                 ? index.page(name.isEmpty() ? "index.html" : name)
@@ -144,7 +153,7 @@ final class Site implements HttpHandler {
             return false;
         }
         String path = kept.relative(file.get());
-        boolean report = path.matches("[^/]+/[^/]+/report\\.html");
+        boolean report = path.matches("[^/]+/[^/]+/report\\.html|hunts/[^/]+/hunt\\.html");
         answer.file(report ? HTML : type(path), report ? Answer.OWN_PAGE : Answer.FOREIGN, file.get());
         return true;
     }

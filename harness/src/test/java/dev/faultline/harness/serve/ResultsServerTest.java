@@ -96,7 +96,7 @@ class ResultsServerTest {
 
     @Test
     void every_answer_forbids_what_no_page_needs() throws Exception {
-        for (String path : new String[] {"/", RUN + "/report.html", RUN + "/history.edn", "/nothing"}) {
+        for (String path : new String[] {"/", RUN + "/report.html", RUN + "/history.edn", "/nothing", "/live.js"}) {
             Reply reply = get(path);
             assertThat(reply.header("content-security-policy"))
                     .as(path)
@@ -211,5 +211,27 @@ class ResultsServerTest {
         assertThatThrownBy(() ->
                         ResultsServer.start(results, InetAddress.getLoopbackAddress(), taken.getPort(), Clock.system()))
                 .isInstanceOf(BindException.class);
+    }
+
+    @Test
+    void the_released_routes_of_the_script_and_the_styles_still_answer() throws Exception {
+        assertThat(get("/live.js").header("content-type")).startsWith("text/javascript");
+        assertThat(get("/live.js").text()).contains("followRun");
+        assertThat(get("/live.css").header("content-type")).startsWith("text/css");
+        assertThat(get("/report.css").text()).contains("--ink:");
+    }
+
+    @Test
+    void a_hunt_is_a_page_and_a_running_test_states_no_results(@TempDir Path few) throws Exception {
+        StoredRuns.begun(few, "2026-11-22T15.30.11", Instant.parse("2026-11-22T15:30:11Z"));
+        Files.writeString(Files.createDirectories(few.resolve("hunts/1")).resolve("hunt.html"), "<p>");
+        try (ResultsServer own = ResultsServer.start(few, InetAddress.getLoopbackAddress(), 0, Clock.system())) {
+            assertThat(Reply.to(own.address(), "GET", "/hunts/1/hunt.html", "localhost")
+                            .header("content-type"))
+                    .startsWith("text/html");
+            assertThat(Reply.to(own.address(), "GET", RUN + "/", "localhost").text())
+                    .contains("No fault is recorded yet")
+                    .doesNotContain("No fault was injected", "No objectives were set", "The whole run<");
+        }
     }
 }

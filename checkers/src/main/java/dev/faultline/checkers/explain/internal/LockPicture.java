@@ -47,7 +47,7 @@ final class LockPicture {
                 bar(Look.WRONG, late));
         lanes.faultSteps(scene.faultsDuring(first.to(), late.to()));
         lanes.add(new Mark(Look.HELD, row(first), first.to(), late.to(), "acts as the holder, " + oldToken));
-        lanes.add(new Mark(Look.HELD, row(second), second.from(), Math.max(second.to(), used.to()), newToken));
+        lanes.add(new Mark(Look.HELD, row(second), second.to(), Math.max(second.to(), used.to()), newToken));
         lanes.add(new Mark(Look.FORBIDDEN, "", second.to(), late.to(), oldToken + " is out of date"));
         String lock = "lock " + PictureText.cut(overlap.lock(), 40);
         String headline = "Two clients held " + lock + ": a " + late.function() + " by " + row(late)

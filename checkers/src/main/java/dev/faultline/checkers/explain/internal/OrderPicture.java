@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,7 +65,8 @@ public final class OrderPicture {
                 .sorted()
                 .map(scene::get)
                 .toList();
-        Optional<PictureOperation> newer = replacement(core.isEmpty() ? earlier : others);
+        // The counterexample may hold a later write than the one that replaced the value.
+        Optional<PictureOperation> newer = replacement(op -> core.isEmpty() || !isRead(op) || core.contains(op.id()));
         LaneBuilder lanes = new LaneBuilder(scene);
         String headline = newer.isPresent() ? stale(lanes, newer.get()) : impossible(lanes, others, deadEnd);
         String caption = others.size() < STEPS_MAX || newer.isPresent()
@@ -88,13 +90,14 @@ public final class OrderPicture {
     }
 
     /** An operation that shows another value, after every write of the misfit's value and before the misfit. */
-    private Optional<PictureOperation> replacement(List<PictureOperation> candidates) {
+    private Optional<PictureOperation> replacement(Predicate<PictureOperation> candidate) {
         if (!readsRegister || (writers.isEmpty() && !value.equals("nil"))) {
             return Optional.empty();
         }
         long written =
                 writers.stream().mapToLong(PictureOperation::completion).max().orElse(-1);
-        return candidates.stream()
+        return earlier.stream()
+                .filter(candidate)
                 .filter(op -> op.id() > written
                         && op.precedes(misfit)
                         && !misfit.value().get().equals(valueAfter(op)))

@@ -117,7 +117,7 @@ final class WritesPicture {
                 ? (burst.size() == 1 ? " It took " : " The quickest took ") + scene.duration(quickest) + "."
                 : "";
         group(
-                count(burst.size(), "write") + were(burst.size()) + "sent" + once,
+                count(burst.size(), "write") + were(burst.size()) + "sent" + once + ", and then duplicated",
                 took,
                 "sent" + once + ", then duplicated");
         lanes.points("duplicated", burst, op -> op.mark(Look.TWICE));
@@ -179,7 +179,8 @@ final class WritesPicture {
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElse("");
-        String caption = "Writes, by " + (burst.get(0).node().isEmpty() ? "process" : "the node that answered");
+        String caption =
+                "Writes when they ended, by " + (burst.get(0).node().isEmpty() ? "process" : "the node that answered");
         return new Picture(
                 label,
                 headline + timing + ".",

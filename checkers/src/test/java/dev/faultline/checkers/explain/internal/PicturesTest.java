@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.collections.ReplicaChecker;
 import dev.faultline.checkers.collections.SetChecker;
+import dev.faultline.checkers.collections.TotalQueueChecker;
+import dev.faultline.checkers.eventual.ConvergenceChecker;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
@@ -11,6 +13,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.checkers.lock.MutualExclusionWitness;
 import dev.faultline.checkers.lock.MutualExclusionWitness.Holder;
+import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.txn.ListAppendChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
@@ -122,7 +125,8 @@ class PicturesTest {
 
         Picture picture = picture(new SetChecker().withoutDuplicates());
 
-        assertThat(titles(picture)).containsExactly("1 write was sent once", "8 came back more than once");
+        assertThat(titles(picture))
+                .containsExactly("1 write was sent once, and then duplicated", "8 came back more than once");
         assertThat(picture.at()).isEqualTo(11 * MS);
     }
 
@@ -205,5 +209,51 @@ class PicturesTest {
         assertThat(titles(picture(Witness.of("the sum is wrong", cited))))
                 .hasSize(9)
                 .endsWith("Add 19: counted");
+    }
+
+    @Test
+    void a_value_is_replaced_by_the_first_later_write_whichever_the_counterexample_holds() {
+        call(1, 0, "write", 1, 1);
+        call(2, 10, "write", 2, 2);
+        call(2, 20, "write", 3, 3);
+        call(3, 30, "read", null, 1);
+
+        assertThat(titles(new OrderPicture(scene(), null, 6).of(List.of(0L, 4L, 6L), "", List.of())))
+                .contains("A write of 2 replaced 1");
+    }
+
+    @Test
+    void a_queue_counts_only_the_certain_losses() {
+        IntStream.range(0, 6).forEach(i -> call(1, 10L * i, "enqueue", i, i));
+        call(2, 100, "drain", null, List.of(0));
+        assertThat(picture(new TotalQueueChecker()).headline()).isEqualTo("5 of 6 acknowledged writes were lost.");
+
+        events.add(12, Event.invoke(3, "dequeue", null).at(90 * MS));
+        Picture picture = picture(new TotalQueueChecker());
+        assertThat(picture.headline()).isEqualTo("At least 4 of 6 acknowledged writes were lost.");
+        assertThat(titles(picture)).containsExactly("n1 acknowledged 5 writes", "A later drain shows the loss");
+    }
+
+    @Test
+    void a_message_that_came_three_times_is_one_duplicated_write() {
+        call(1, 0, "enqueue", "a", "a");
+        call(2, 10, "dequeue", null, "a");
+        call(2, 20, "drain", null, List.of("a", "a"));
+
+        assertThat(picture(new TotalQueueChecker()).headline()).isEqualTo("1 write was duplicated.");
+    }
+
+    @Test
+    void the_replica_with_the_older_value_is_the_one_that_did_not_converge() {
+        call(1, 0, "write", 1, 1);
+        call(1, 10, "write", 2, 2);
+        call(1, 20, "read", null, 1);
+        call(2, 30, "read", null, 2);
+
+        Picture picture = picture(ConvergenceChecker.of(new CasRegister()));
+
+        assertThat(picture.headline()).isEqualTo("The replicas did not converge: n2 returned 2, but n1 returned 1.");
+        assertThat(titles(picture))
+                .startsWith("Write 1: older, but still stored", "Write 2: did not reach every replica");
     }
 }

@@ -78,7 +78,13 @@ final class BarRows {
         if (!all.isEmpty()) {
             String note = all.size() > BARS_MAX ? "only the first " + Figures.ratio(BARS_MAX, all.size()) : "";
             rows.add(new BarRow(
-                    Shown.cut(name, 60), note, all.stream().limit(BARS_MAX).toList()));
+                    Shown.cut(name, 60),
+                    note,
+                    all.stream()
+                            .limit(BARS_MAX)
+                            // A pending alert must not hide one that fires.
+                            .sorted(Comparator.comparing(bar -> !bar.look().equals("pending")))
+                            .toList()));
         }
     }
 

@@ -42,7 +42,11 @@ record FaultBand(
                                 ? ""
                                 : span.proved()
                                         ? " (refused)"
-                                        : fault.healEnd() == null ? " (not healed)" : " (not proved)"),
+                                        : fault.healEnd() != null
+                                                ? " (not proved)"
+                                                : fault.healStart() == null
+                                                        ? " (not healed)"
+                                                        : " (heal not confirmed)"),
                 ViewerData.seconds(span.from()),
                 ViewerData.seconds(span.to()),
                 span.tookEffect()

@@ -1,6 +1,7 @@
 package dev.faultline.harness.report.chart;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.RunData;
@@ -9,16 +10,25 @@ import dev.faultline.harness.report.story.SequenceDiagram;
 import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.internal.ReplyLog;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects everything that the viewer's script draws, as JSON. Times in it are seconds. */
 public final class ViewerData {
     /** The values of about 250,000 operations on registers. A browser must parse all of them before it can draw. */
     private static final int VALUE_BYTES_MAX = 1_500_000;
+
+    private static final Pattern CHUNKS = Pattern.compile("\"chunks\":(\\[[^]]*+])}}</script>");
 
     /** @param at negative for a violation without a time, such as a missed objective */
     private record Marker(String label, double at, double from, double to) {}
@@ -74,6 +84,22 @@ public final class ViewerData {
             requests.put(request.call().index(), Shown.cut(words.strip(), 200));
         }
         return requests;
+    }
+
+    /** The keys, values and errors that a report holds in compressed form, where a search of its text misses them. */
+    public static List<String> compressedTexts(String page) throws IOException {
+        List<String> texts = new ArrayList<>();
+        Matcher chunks = CHUNKS.matcher(page);
+        while (chunks.find()) {
+            for (JsonNode chunk : RunReader.JSON.readTree(chunks.group(1))) {
+                if (chunk.isTextual()) {
+                    RunReader.JSON
+                            .readTree(new GZIPInputStream(new ByteArrayInputStream(chunk.binaryValue())))
+                            .forEach(column -> column.forEach(text -> texts.add(text.asText())));
+                }
+            }
+        }
+        return texts;
     }
 
     /** To the microsecond, which is below a pixel at the highest zoom. */

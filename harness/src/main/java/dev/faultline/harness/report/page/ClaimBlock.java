@@ -26,7 +26,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             "healthy-start", new Topic("Healthy start", "#operations-pane"),
             "faults", new Topic("Faults took effect", "#faults"),
             "service", new Topic("Served during faults", "#recovery"),
-            "no-crash", new Topic("No crash", "#logs"),
+            "no-crash", new Topic("Process health", "#logs"),
             "recovery", new Topic("Back to normal", "#operations-pane"),
             "checks", new Topic("Your checks", "#all"),
             "objectives", new Topic("Objectives", "#metrics"));
@@ -67,7 +67,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             html.open("span")
                     .leaf("b", Prose.sentence(claim.statement() + (claim.state() == State.SHOWN ? "" : "?")))
                     .text(" ")
-                    .leaf("span", reasons(claim), "class", "q")
+                    .leaf("span", reasons(claim) + seenToFail(claim), "class", "q")
                     .close();
             html.open("span", "class", "periods");
             periods.forEach(period -> html.leaf(
@@ -129,6 +129,8 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
                                 faults.get(0).from(),
                                 faults.get(faults.size() - 1).to()))
                         : faults.stream()
+                                .filter(fault -> code.equals("faults")
+                                        || !fault.fault().majority().isEmpty())
                                 .map(fault -> new Period(fault.from(), fault.to()))
                                 .toList();
             default -> List.of(new Period(0, end));
@@ -146,7 +148,17 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             case VIOLATED, NOT_SHOWN -> claim.problems().stream().limit(run.invalid() ? Long.MAX_VALUE : 1);
             case NOT_CHECKED -> claim.notChecked().stream().limit(1);
         };
-        return Shown.cut(reasons.map(Prose::sentence).collect(Collectors.joining(" ")), 600);
+        String text = reasons.map(Prose::sentence).collect(Collectors.joining(" "));
+        return Shown.cut(text, 600 * (1 + claim.seenToFail().size()));
+    }
+
+    /** The evidence of a claim that is shown already names these checks. */
+    private static String seenToFail(ClaimRecord claim) {
+        return claim.seenToFail().isEmpty() || claim.state() == State.SHOWN
+                ? ""
+                : claim.seenToFail().stream()
+                        .map(name -> "“" + Shown.cut(name, 80) + "”")
+                        .collect(Collectors.joining(", ", " Seen to fail after a control: ", "."));
     }
 
     private static String look(ClaimRecord claim) {

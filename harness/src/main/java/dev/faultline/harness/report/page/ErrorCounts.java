@@ -6,15 +6,18 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.stored.Calls;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Counts the errors of unsuccessful calls, most frequent first. Errors that differ only in numbers are grouped. */
 final class ErrorCounts {
     private static final int MOST = 20;
 
     private final Map<String, long[]> byKind = new LinkedHashMap<>();
+    private final Map<String, String> examples = new HashMap<>();
 
     ErrorCounts(Calls calls) {
         List<String> kinds = calls.errors().stream()
@@ -22,10 +25,18 @@ final class ErrorCounts {
                 .toList();
         for (int i = 0; i < calls.size(); i++) {
             if (calls.error(i) >= 0) {
+                examples.putIfAbsent(kinds.get(calls.error(i)), calls.errors().get(calls.error(i)));
                 byKind.computeIfAbsent(kinds.get(calls.error(i)), k -> new long[Outcome.values().length])[
                         calls.outcome(i).ordinal()]++;
             }
         }
+    }
+
+    /** The first error of the most frequent kind. */
+    Optional<String> commonest() {
+        return byKind.entrySet().stream()
+                .max(Comparator.comparingLong(kind -> unsuccessful(kind.getValue())))
+                .map(kind -> examples.get(kind.getKey()));
     }
 
     int kinds() {

@@ -85,10 +85,14 @@ record Header(RunData run) {
         boolean stuck = recovery != null && recovery.recoveredAt() == null;
         html.open("div", "class", "figures");
         for (KeyMetric metric : KeyMetric.of(run.metrics(), run.faults(), run.verdict())) {
-            if (metric.state() != KeyMetric.State.MISSING || (stuck && metric.figure() == Figure.RTO)) {
+            // The measured part of an outage that never ended can be tiny.
+            boolean understated =
+                    stuck && metric.figure() == Figure.OUTAGE && metric.state() == KeyMetric.State.LOWER_BOUND;
+            if ((metric.state() != KeyMetric.State.MISSING && !understated)
+                    || (stuck && metric.figure() == Figure.RTO)) {
                 html.open("a", "href", "#metrics", "title", metric.note());
                 html.leaf("b", metric.text().replace("at least", "≥"), "class", MetricsBlock.look(metric))
-                        .text(" " + metric.name())
+                        .text(" " + metric.name() + (metric.figure() == Figure.AVAILABILITY ? " (timely answers)" : ""))
                         .close();
             }
         }

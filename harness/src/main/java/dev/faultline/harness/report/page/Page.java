@@ -57,7 +57,13 @@ public final class Page {
                 "running",
                 into -> new Header(run).draw(into, state, sentence, false));
         page.pane("why", "Status", List.of(new Block("why", "Status", status)));
-        page.evidencePanes();
+        Block.Drawing faults = page.faults.isEmpty()
+                ? into -> into.leaf("p", "No fault is recorded yet. A simulated run records its faults when it ends.")
+                : new FaultCards(run, page.faults)::draw;
+        Block.Drawing metrics =
+                into -> into.leaf("p", "The key metrics and objectives follow when the run has been checked.");
+        page.evidencePanes(
+                List.of(new Block("faults", "Faults", faults)), List.of(new Block("metrics", "Metrics", metrics)));
         return page.end().replaceFirst("default-src ", "connect-src 'self'; default-src ");
     }
 
@@ -73,7 +79,7 @@ public final class Page {
         openPane("why", "Why");
         html.add(new Block("why", "Why", new WhyBlock(run, why, faults)::draw).draw())
                 .close();
-        evidencePanes();
+        evidencePanes(faultBlocks(), metricBlocks());
         pane(
                 "reproduce",
                 "Reproduce",
@@ -106,14 +112,14 @@ public final class Page {
         html.open("div", "id", "panel", "class", "card");
     }
 
-    private void evidencePanes() {
+    private void evidencePanes(List<Block> ofFaults, List<Block> ofMetrics) {
         pane("operations", "Operations", List.of());
         pane("logs", "Logs", List.of(new Block("logs", "Logs", new LogBlock(run, faults, why.markers())::draw)));
         Optional.ofNullable(run.story())
                 .ifPresent(story ->
                         pane("trace", "Trace", List.of(new Block("story", "Trace", new StoryBlock(story)::draw))));
-        pane("faults", "Faults", faultBlocks());
-        pane("metrics", "Metrics", metricBlocks());
+        pane("faults", "Faults", ofFaults);
+        pane("metrics", "Metrics", ofMetrics);
     }
 
     private List<Block> faultBlocks() {

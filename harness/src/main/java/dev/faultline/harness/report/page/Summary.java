@@ -67,11 +67,20 @@ final class Summary {
         long effective =
                 FaultSpan.of(run).stream().filter(FaultSpan::tookEffect).count();
         return sign != VerdictSign.VALID
-                ? "The run was inconclusive: " + obstacle() + "."
+                ? "The run was inconclusive: " + obstacle() + "." + commonestError()
                 : "No check found a violation in " + Figures.count(operations(), "operation", "operations")
                         + (effective == 0
                                 ? ", without any fault."
                                 : ", despite " + Figures.count(effective, "fault", "faults") + " that took effect.");
+    }
+
+    private String commonestError() {
+        return run.verdict().causes().stream()
+                .findFirst()
+                .filter(cause -> List.of("never-succeeded", "unhealthy-start").contains(cause.code()))
+                .flatMap(cause -> new ErrorCounts(run.calls()).commonest())
+                .map(error -> " The commonest error was “" + Shown.cut(error, 80) + "”.")
+                .orElse("");
     }
 
     private long operations() {

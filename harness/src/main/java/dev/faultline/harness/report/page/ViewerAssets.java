@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The script and the styles of a report, joined from the files in the resource directory {@code viewer}. */
-final class ViewerAssets {
+public final class ViewerAssets {
     private static final String[] MODULES = """
             run dom format svg axis unpack operations state navigation
             request-bars latency-row bars fault-row node-rows timeline timeline-card pointer keyboard
@@ -14,7 +14,7 @@ final class ViewerAssets {
             links live main""".split("\\s", -1);
 
     /** It hides the closed tabs before the browser lays them out, and starts once the page has been read. */
-    static final String SCRIPT = "document.documentElement.classList.add('viewer');\n"
+    public static final String SCRIPT = "document.documentElement.classList.add('viewer');\n"
             + "addEventListener('DOMContentLoaded', () => {\n" + PictureAssets.script() + "});\n"
             + "addEventListener('DOMContentLoaded', () => {\n"
             + PictureAssets.bundle(
@@ -24,7 +24,7 @@ final class ViewerAssets {
                             .toArray(String[]::new))
             + "});\n";
 
-    static final String STYLES = PictureAssets.theme()
+    public static final String STYLES = PictureAssets.theme()
             + PictureAssets.style()
             + Stream.of("layout", "document", "chart", "lists")
                     .map(name -> PageHead.resource("viewer/" + name + ".css"))

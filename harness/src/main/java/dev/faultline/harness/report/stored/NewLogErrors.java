@@ -1,5 +1,7 @@
 package dev.faultline.harness.report.stored;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
@@ -85,9 +87,25 @@ public final class NewLogErrors {
                         Locale.ROOT,
                         "%s logged \"%s\" (%,d such %s in all logs)",
                         seen.source,
-                        excerpt.apply(seen.line.strip()),
+                        excerpt.apply(message(seen.line.strip())),
                         seen.count,
                         seen.count == 1 ? "line" : "lines"));
+    }
+
+    /** The message and the error of a line in JSON. Any other line stays whole. */
+    private static String message(String line) {
+        try {
+            JsonNode fields = RunReader.JSON.readTree(line);
+            return Stream.of("/msg", "/message", "/error", "/err", "/error/message", "/err/message")
+                    .map(fields::at)
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .distinct()
+                    .reduce((message, error) -> message + ": " + error)
+                    .orElse(line);
+        } catch (JsonProcessingException e) {
+            return line;
+        }
     }
 
     private void add(String source, long at, String line) {

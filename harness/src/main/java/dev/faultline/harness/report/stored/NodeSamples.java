@@ -27,8 +27,11 @@ public final class NodeSamples {
     private final List<CheckRecord> checks = new ArrayList<>();
     private OwnLoadRecord ownLoad = OwnLoadRecord.NONE;
 
+    /** A control breaks the data on purpose, so its result says nothing about the system. */
     void add(CheckRecord result) {
-        checks.add(result);
+        if (result.phase() != CheckRecord.Phase.CONTROL) {
+            checks.add(result);
+        }
     }
 
     public List<CheckRecord> checks() {

@@ -45,7 +45,7 @@ final class CheckPicture {
                 .reduce((earlier, later) -> later);
         held.ifPresent(last -> lanes.step(
                 "The check held", "It was last seen true " + when(scene, last) + ".", mark(Look.PIN, last, "true")));
-        String state = eventually ? "still false after the recovery" : "false";
+        String state = eventually ? "false after the recovery" : "false";
         String printed = decisive.output().isEmpty() ? "nothing." : Shown.cut(decisive.output(), 200);
         lanes.step(
                 "The check was " + state,

@@ -38,7 +38,8 @@ record FindingPicture(RunData run, Scene scene) {
         LaneBuilder lanes = new LaneBuilder(scene);
         fault.ifPresent(one -> lanes.step(
                 one.action(),
-                "At " + scene.at(one.from()) + ".",
+                "At " + scene.at(one.from()) + "."
+                        + (since < one.to() ? " Faultline began to heal it at " + scene.at(since) + "." : ""),
                 new Mark(Look.FAULT, "", one.from(), one.to(), one.label())));
         lanes.step(
                 node + " did not start again",

@@ -20,9 +20,9 @@ export function faultLines() {
 /** A band is paler where no measurement proves the fault's effect. @param {Axis} axis @param {number} top @param {number} bottom */
 export function drawFaultBands(axis, top, bottom) {
   /** @param {number} from @param {number} to */
-  const band = (from, to) => rect(axis.x(from), top, axis.x(to) - axis.x(from), bottom - top, 'band');
+  const band = (from, to, look = 'band') => rect(axis.x(from), top, axis.x(to) - axis.x(from), bottom - top, look);
   return run.faults.filter(fault => overlaps(fault, axis.period))
-    .map(fault => [band(fault.from, fault.to), fault.proved && band(...fault.proved)]);
+    .map(fault => [band(fault.from, fault.to), fault.proved && band(...fault.proved, 'band in-effect')]);
 }
 
 /** @param {Axis} axis @param {number} top */

@@ -1,6 +1,6 @@
 import {clamp} from './axis.js';
 import {formatDuration} from './format.js';
-import {LOOKS, SERVED_LOCALLY, lookOf, lowerBound, operations} from './operations.js';
+import {LOOKS, lookOf, lowerBound, operations, tally} from './operations.js';
 import {run} from './run.js';
 import {box, line, path, tenths, text} from './svg.js';
 /** @import {Axis} from './axis.js' */
@@ -42,25 +42,25 @@ function latencyLevels() {
 export class LatencyRow {
   /** @param {Axis} axis @param {number} top */
   constructor(axis, top) {
-    const {start, flags} = operations;
+    const {start} = operations;
     const {levels, highest} = latencyLevels();
     this.axis = axis;
     this.top = top;
     this.topLevel = highest + 6;
     this.columns = Math.floor(axis.width / DOT) + 1;
     const dotRow = Uint8Array.from({length: LEVELS}, (_, level) => clamp((this.y(level) - top) / DOT, 0, DOT_ROWS - 1));
-    const dots = new Uint32Array(this.columns * DOT_ROWS * LOOKS.length);
+    this.dots = new Uint32Array(this.columns * DOT_ROWS * LOOKS.length);
     this.histograms = Array.from({length: Math.floor(axis.width / PERCENTILE_WIDTH) + 1}, () => new Uint32Array(LEVELS));
     let i = lowerBound(start, axis.from);
     for (let column = 0; column < this.columns; column++) {
       const histogram = this.histograms[Math.floor(column * DOT / PERCENTILE_WIDTH)];
-      for (const end = lowerBound(start, axis.from + (column + 1) * DOT * axis.secondsPerPixel); i < end; i++) {
-        if (flags[i] === SERVED_LOCALLY) continue;
-        dots[(column * DOT_ROWS + dotRow[levels[i]]) * LOOKS.length + lookOf(flags[i])]++;
-        if ((flags[i] & 3) === 0) histogram[levels[i]]++;
-      }
+      const end = lowerBound(start, axis.from + (column + 1) * DOT * axis.secondsPerPixel);
+      tally(levels, i, end, (level, flags, count) => {
+        this.dots[(column * DOT_ROWS + dotRow[level]) * LOOKS.length + lookOf(flags)] += count;
+        if ((flags & 3) === 0) histogram[level] += count;
+      });
+      i = end;
     }
-    this.dots = dots;
   }
 
   /** @param {number} level */

@@ -5,7 +5,7 @@ import {inflate, unpackColumns} from './unpack.js';
 
 /** The lowest two bits of an operation's flags are its reply, and the others are these. */
 export const WRONG = 4;
-export const SERVED_LOCALLY = 8;
+const SERVED_LOCALLY = 8;
 
 /** The classes of the four replies, and of an operation in a violation. */
 export const LOOKS = ['ok', 'declined', 'refused', 'unanswered', 'wrong'];
@@ -46,6 +46,34 @@ export function lowerBound(sorted, wanted) {
   }
   return low;
 }
+
+/** A counter for each code of up to 16 bits with each value of the flags. All are zero between calls of `tally`. */
+const counters = new Int32Array(1 << 20);
+
+/**
+ * Counts the operations between two positions by their code and flags, except those that were served locally.
+ * @param {ArrayLike<number>} codes @param {number} from @param {number} to
+ * @param {(code: number, flags: number, count: number) => void} add
+ */
+export function tally(codes, from, to, add) {
+  for (const key of countKeys(counters, codes, operations.flags, from, to)) {
+    if ((key & 15) !== SERVED_LOCALLY) add(key >> 4, key & 15, counters[key]);
+    counters[key] = 0;
+  }
+}
+
+/**
+ * Returns the keys that occur. A zoom spends most of its time here, and browsers optimize a small function early.
+ * @type {(counts: Int32Array, codes: ArrayLike<number>, flags: ArrayLike<number>, from: number, to: number) => number[]}
+ */
+const countKeys = (counts, codes, flags, from, to) => {
+  const keys = [];
+  for (let i = from; i < to; i++) {
+    const key = codes[i] << 4 | flags[i];
+    if (counts[key]++ === 0) keys.push(key);
+  }
+  return keys;
+};
 
 /** The position of the operation with this history index, or -1. @param {number | null} index */
 export function positionOf(index) {

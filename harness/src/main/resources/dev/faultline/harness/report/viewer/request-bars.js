@@ -1,5 +1,5 @@
 import {formatCount} from './format.js';
-import {LOOKS, SERVED_LOCALLY, WRONG, lookName, lookOf, lowerBound, operations} from './operations.js';
+import {LOOKS, WRONG, lookName, lookOf, lowerBound, operations, tally} from './operations.js';
 import {box, path} from './svg.js';
 /** @import {Axis} from './axis.js' */
 /** @import {Series} from './run.js' */
@@ -11,7 +11,7 @@ const RECEIVED = LOOKS.length;
 export class RequestBars {
   /** @param {Axis} axis @param {number} rowCount @param {ArrayLike<number>} rowOf the row of each operation */
   constructor(axis, rowCount, rowOf) {
-    const {start, flags} = operations;
+    const {start} = operations;
     const inView = lowerBound(start, axis.to) - lowerBound(start, axis.from);
     // Few requests get wider bars. The bins lie on a fixed grid, so that panning does not reshuffle them.
     const step = axis.secondsPerPixel * (inView / rowCount < axis.width / 2 && axis.width > 600 ? 7 : 5);
@@ -20,9 +20,11 @@ export class RequestBars {
     const counts = new Float64Array(rowCount * bins * LAYERS.length);
     let i = lowerBound(start, firstBin * step);
     for (let bin = 0; bin < bins; bin++) {
-      for (const end = lowerBound(start, (firstBin + bin + 1) * step); i < end; i++) {
-        if (flags[i] !== SERVED_LOCALLY) counts[(rowOf[i] * bins + bin) * LAYERS.length + lookOf(flags[i])]++;
-      }
+      const end = lowerBound(start, (firstBin + bin + 1) * step);
+      tally(rowOf, i, end, (row, flags, count) => {
+        counts[(row * bins + bin) * LAYERS.length + lookOf(flags)] += count;
+      });
+      i = end;
     }
     this.axis = axis;
     this.step = step;

@@ -8,6 +8,7 @@ import {Timeline, timelineRows} from './timeline.js';
 
 const LEGEND = {
   received: 'from a balancer',
+  'in-effect': 'fault proved',
   leader: 'leader',
   follower: 'follower',
   candidate: 'has no leader',
@@ -52,6 +53,7 @@ export function drawTimeline() {
   const entries = [...LOOKS.map((look, n) => [look, lookName(n)]), ...Object.entries(LEGEND)];
   const moreRows = run.rows.length - timelineRows().length;
   fill(legend,
+    html('span', {}, 'by send time:'),
     entries.filter(([look]) => plot.querySelector(`.${look}`)).map(([look, label]) => swatch(look, label)),
     timelineRows().map(row => row.note && html('span', {}, `${row.name}: ${row.note}`)),
     moreRows > 0 && html('a', {href: '#metrics-pane'}, `${moreRows} more under Metrics`));

@@ -3,6 +3,7 @@ package dev.faultline.harness.report.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.SyntheticNodes;
@@ -12,12 +13,18 @@ import dev.faultline.harness.report.stored.NodeSamples;
 import dev.faultline.harness.report.stored.RoleSpan;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.AlertFigures;
+import dev.faultline.harness.store.internal.AlertFigures.Alert;
+import dev.faultline.harness.store.internal.AlertFigures.Between;
+import dev.faultline.harness.store.internal.PrometheusRecord;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -136,5 +143,22 @@ class ViewerDataTest {
     @Test
     void a_value_that_would_leave_the_script_element_stays_in_its_string() {
         assertThat(ViewerData.json("</script><!--&")).isEqualTo("\"\\u003c/script\\u003e\\u003c!--\\u0026\"");
+    }
+
+    @Test
+    void an_alert_that_fires_is_drawn_over_one_that_is_pending(@TempDir Path results) throws Exception {
+        RunFolder folder = StoredRuns.begun(results, "run", Instant.EPOCH);
+        Between first = new Between(0, SECOND);
+        List<Alert> alerts =
+                List.of(new Alert("Down", "{n1}", first, first, null), new Alert("Down", "{n2}", first, null, null));
+        PrometheusRecord prometheus = new PrometheusRecord("", null, 0, List.of(), List.of(), List.of());
+        Json.write(
+                AlertFigures.in(folder),
+                new AlertFigures(
+                        prometheus, Topology.NONE, 0, 9 * SECOND, alerts, List.of(), List.of(), List.of(), List.of()));
+
+        assertThat(new BarRows(RunReader.read(folder), 9 * SECOND).rows().get(0).bars())
+                .extracting(Bar::label)
+                .containsExactly("pending: Down{n2}", "firing: Down{n1}");
     }
 }

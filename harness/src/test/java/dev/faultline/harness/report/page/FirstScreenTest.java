@@ -6,6 +6,7 @@ import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.SyntheticRun;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.AvailabilityFigures;
+import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultFigures.Recovered;
@@ -142,5 +143,41 @@ class FirstScreenTest {
         ParsedPage page = found("stats", "unknown", "0 of 12 cas operations succeeded", Map.of());
         assertThat(heading(page)).startsWith("The run was inconclusive: ");
         assertThat(page.text("verdict")).contains("This run is not a pass").doesNotContain("passed");
+    }
+
+    private static ParsedPage unknown(List<VerdictRecord.Reason> causes, ClaimRecord... claims) throws Exception {
+        RunData run = SyntheticRun.valid();
+        return page(SyntheticRun.with(
+                run,
+                new VerdictRecord(
+                        "unknown",
+                        "unclear",
+                        List.of(),
+                        run.verdict().findings(),
+                        List.of(),
+                        Map.of(),
+                        1,
+                        causes,
+                        List.of(),
+                        List.of(claims),
+                        null,
+                        null)));
+    }
+
+    @Test
+    void a_check_that_was_seen_to_fail_is_named_although_its_claim_is_not_shown() throws Exception {
+        for (ClaimRecord.State state : List.of(ClaimRecord.State.NOT_SHOWN, ClaimRecord.State.VIOLATED)) {
+            ClaimRecord claim = new ClaimRecord(
+                    "checks", "they held", state, List.of(), List.of("one did not"), List.of(), List.of("<sums>"));
+            assertThat(unknown(List.of(), claim).text("claim-checks"))
+                    .contains("Seen to fail after a control: “<sums>”.");
+        }
+    }
+
+    @Test
+    void a_run_whose_requests_failed_names_their_commonest_error() throws Exception {
+        String heading =
+                heading(unknown(List.of(new VerdictRecord.Reason("never-succeeded", "no write did", "Look."))));
+        assertThat(SyntheticRun.valid().calls().errors()).anyMatch(error -> heading.contains("error was “" + error));
     }
 }

@@ -85,13 +85,23 @@ class WhyTest {
                         result(1, Outcome.TRUE, "0"),
                         result(2, Outcome.TRUE, "0"),
                         result(3, Outcome.FALSE, "<i>"),
-                        result(4, Outcome.FALSE, "7")));
+                        result(4, Outcome.FALSE, "7"),
+                        new CheckRecord(
+                                "sums",
+                                CheckRecord.When.ALWAYS,
+                                CheckRecord.Phase.CONTROL,
+                                Outcome.FALSE,
+                                null,
+                                null,
+                                "on purpose",
+                                List.of())));
 
         assertThat(text(why("checks", Map.of("anomalies", Map.of("\"sums\"", "")))))
                 .contains(
                         "at 1.000 s true: 0\nat 3.000 s false: &lt;i&gt;\nat 4.000 s false: 7",
                         "last seen true at 2.000 s",
-                        "When it ran at 3.000 s");
+                        "When it ran at 3.000 s")
+                .doesNotContain("on purpose");
     }
 
     private static CheckRecord result(long second, Outcome outcome, String output) {

@@ -264,4 +264,19 @@ class ClaimTest {
                         .anyMatch(found -> found.details().containsKey(LoadRecord.WAITED)))
                 .isEqualTo(stored);
     }
+
+    @Test
+    void an_error_in_json_is_quoted_by_its_message() throws IOException {
+        String log = """
+    {"time":"2026-11-22T12:00:04Z","level":"error","msg":"top-up","error":"no route"}
+    """;
+
+        assertThat(run.probe()
+                        .log(log)
+                        .lacks(5)
+                        .read(0, 25_000, 5)
+                        .verdict(directory)
+                        .logError())
+                .startsWith("web logged \"top-up: no route\"");
+    }
 }

@@ -1,11 +1,13 @@
 package dev.faultline.cli.internal.results;
 
 import dev.faultline.compose.ComposeSystem;
+import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,8 @@ import java.util.zip.ZipFile;
 
 /** Searches a packed run for secrets. A run stores none, so their values come from the shell and the Compose files. */
 final class SecretSearch {
+    private static final String REPORT = "report.html";
+
     private SecretSearch() {}
 
     /**
@@ -49,17 +53,29 @@ final class SecretSearch {
                                 Secrets.mask(new CheckedOutputStream(OutputStream.nullOutputStream(), masked))) {
                     in.transferTo(out);
                 }
-                if (masked.getValue() != entry.getCrc()) {
+                if (masked.getValue() != entry.getCrc() || hasCompressedSecret(zip, entry)) {
                     String name = entry.getName().replaceFirst("[^/]*/", "");
                     if (!allowed.test(name)) {
-                        throw new IllegalArgumentException(
-                                "RUN: " + name
-                                        + " contains a secret, so nothing was packed; remove the secret, or pass --allow-secrets");
+                        throw new IllegalArgumentException("RUN: " + name
+                                + " contains a secret, so nothing was packed; remove the secret"
+                                + (name.equals(REPORT) ? " from the run's other files and run faultline report" : "")
+                                + ", or pass --allow-secrets");
                     }
                     warnings.add(name + " contains a secret");
                 }
             }
         }
         return warnings;
+    }
+
+    private static boolean hasCompressedSecret(ZipFile zip, ZipEntry entry) throws IOException {
+        if (Secrets.isEmpty() || !entry.getName().endsWith("/" + REPORT)) {
+            return false;
+        }
+        try (InputStream in = zip.getInputStream(entry)) {
+            return ViewerData.compressedTexts(new String(in.readAllBytes(), StandardCharsets.UTF_8)).stream()
+                    .distinct()
+                    .anyMatch(text -> !Secrets.mask(text).equals(text));
+        }
     }
 }
