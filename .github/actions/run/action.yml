@@ -3,8 +3,8 @@ description: Runs a chaos test, publishes its summary and report, and keeps its 
 
 inputs:
   arguments:
-    description: The arguments of the command, such as a file with named tests, but not --results, --junit and --summary. Quotes group words, and nothing is expanded.
-    required: true
+    description: The arguments of the command, such as a file with named tests, but not --results, --junit and --summary. Quotes group words, and nothing is expanded. Without arguments, the named tests in the workspace run.
+    default: ''
   command:
     description: The command, which is run, hunt or nightly.
     default: run

@@ -122,6 +122,20 @@ class ActionTest {
     }
 
     @Test
+    void without_arguments_the_tests_of_the_workspace_run_and_never_a_built_in_system() throws Exception {
+        launcher("sources/faultline", "exec " + Words.inShell(Background.faultline()) + " \"$@\"");
+        variables.put("INPUT_ARGUMENTS", "");
+        assertThat(run().exitsWith(254)).contains("has no tests");
+
+        Files.writeString(
+                workspace.resolve("faultline.yaml"),
+                "tests: {keeps-writes: {system: single-leader, workload: set, rate: 10, time-limit: 2, seed: 1}}");
+        run().exitsWith(0);
+
+        assertThat(summary).content().contains("keeps-writes");
+    }
+
+    @Test
     void quotes_group_words_and_nothing_is_expanded() throws Exception {
         launcher("sources/faultline", PRINT_ARGUMENTS);
         Files.createFile(workspace.resolve("file"));
@@ -187,7 +201,6 @@ class ActionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         command   | list            | must be run, hunt or nightly
-        arguments | " "             | must hold the options
         arguments | --system 'a     | each quote must be closed
         arguments | --results=other | must not hold --results
         arguments | --dry-run       | must not hold --dry-run

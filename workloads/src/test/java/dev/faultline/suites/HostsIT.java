@@ -105,6 +105,24 @@ class HostsIT {
     }
 
     @Test
+    @Tag("slow")
+    void a_partition_is_not_proved_once_the_members_use_an_undeclared_port() throws Exception {
+        Path schedule = Files.writeString(folder.resolve("cut.json"), CUT.replace("110000", "4000"));
+        String[] options = hosts.options("--schedule=" + schedule, "--time-limit=10", "--rate=20");
+
+        Harness declared = Harness.run(results("declared"), options);
+        assertThat(declared.exitCode()).as(declared.output()).isZero();
+
+        await().atMost(TO_BEGIN).until(database::serves);
+        for (String host : hosts.names()) {
+            hosts.on(host, "sed -i 's/2380/2390/g; s,etcd/data,etcd/other,' /usr/local/bin/database");
+        }
+        Harness undeclared = Harness.run(results("undeclared"), options);
+        assertThat(undeclared.exitCode()).as(undeclared.output()).isEqualTo(2);
+        assertThat(undeclared.faults().faults().get(0).proof().summary()).contains("BYPASSED", ":2390");
+    }
+
+    @Test
     void what_the_owner_has_where_ours_would_be_is_refused_and_left_alone() throws Exception {
         String own = "/srv/etcd.faultline/own /var/lib/faultline/own";
         hosts.on("db2", "mkdir -p /srv/etcd.faultline /var/lib/faultline && echo ann | tee " + own);

@@ -285,13 +285,18 @@ public final class Chaos {
         return always(name, cluster -> condition.call());
     }
 
-    /** Like {@link #always(String, Callable)}, for a check that only asserts. */
-    public Chaos always(String name, Block assertions) {
+    /**
+     * Like {@link #always(String, Callable)}, for a check that only asserts.
+     *
+     * @param none pass nothing. It makes the compiler try this overload last, so that a reference to an overloaded
+     *     method that returns a boolean is not ambiguous.
+     */
+    public Chaos always(String name, Block assertions, Void... none) {
         return always(name, cluster -> passes(assertions));
     }
 
-    /** Like {@link #always(String, Block)}, for a single assertion. */
-    public Chaos always(String name, Assertion assertion) {
+    /** Like {@link #always(String, Block, Void...)}, for a single assertion. */
+    public Chaos always(String name, Assertion assertion, Void... none) {
         return always(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
     }
 
@@ -306,12 +311,12 @@ public final class Chaos {
     }
 
     /** Like {@link #eventually(String, Callable)}, for a check that only asserts. */
-    public Chaos eventually(String name, Block assertions) {
+    public Chaos eventually(String name, Block assertions, Void... none) {
         return eventually(name, cluster -> passes(assertions));
     }
 
-    /** Like {@link #eventually(String, Block)}, for a single assertion. */
-    public Chaos eventually(String name, Assertion assertion) {
+    /** Like {@link #eventually(String, Block, Void...)}, for a single assertion. */
+    public Chaos eventually(String name, Assertion assertion, Void... none) {
         return eventually(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
     }
 
@@ -326,12 +331,12 @@ public final class Chaos {
     }
 
     /** Like {@link #sometimes(String, Callable)}, for a check that only asserts. */
-    public Chaos sometimes(String name, Block assertions) {
+    public Chaos sometimes(String name, Block assertions, Void... none) {
         return sometimes(name, cluster -> passes(assertions));
     }
 
-    /** Like {@link #sometimes(String, Block)}, for a single assertion. */
-    public Chaos sometimes(String name, Assertion assertion) {
+    /** Like {@link #sometimes(String, Block, Void...)}, for a single assertion. */
+    public Chaos sometimes(String name, Assertion assertion, Void... none) {
         return sometimes(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
     }
 

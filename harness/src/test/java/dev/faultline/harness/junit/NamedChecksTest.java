@@ -182,4 +182,21 @@ class NamedChecksTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("expected VALID", "\"empty\" was false");
     }
+
+    private static boolean isEmpty() {
+        return isEmpty(0, 0);
+    }
+
+    private static boolean isEmpty(int from, int to) {
+        return from > to;
+    }
+
+    @Test
+    void a_reference_to_an_overloaded_method_compiles_and_its_answer_counts() {
+        Chaos chaos = chaos().always("a", NamedChecksTest::isEmpty)
+                .eventually("b", NamedChecksTest::isEmpty)
+                .sometimes("c", NamedChecksTest::isEmpty);
+
+        assertThatThrownBy(chaos::run).hasMessageContaining("is false before any load");
+    }
 }

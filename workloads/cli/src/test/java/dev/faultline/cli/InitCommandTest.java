@@ -209,4 +209,14 @@ class InitCommandTest {
         assertThat(file).content().contains("survives-crashes");
         assertThat(folder.resolve("compose.yaml")).doesNotExist();
     }
+
+    @Test
+    void an_open_path_leads_to_the_command_that_fills_it_in() throws Exception {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), "services: {app: {image: a/app, expose: [80]}}");
+
+        assertThat(Terminal.run("init", file.toString()).out())
+                .last(STRING)
+                .startsWith("next: ./faultline init --check " + file + " to fill in {path}")
+                .endsWith("./faultline run " + file);
+    }
 }

@@ -121,6 +121,19 @@ class NamedTestsTest {
     }
 
     @Test
+    void each_doubt_beside_a_muted_violation_is_muted_by_its_own_name() throws IOException {
+        write("never.json", """
+            {"version": 2, "faults": [{"kind": "kill", "targets": ["n1"], "on": {"log": "never logged"}, "holdMillis": 100}]}
+            """);
+        String one =
+                SIMULATED.replace("known: {", "schedule: never.json, known: {fault-missing: a, 'proof: unknown': b, ");
+        String both = one.replace("'proof: unknown'", "incident");
+
+        assertThat(printed(1, "run", write("one.yaml", one), "muted")).contains("symptom: \"incident\"");
+        printed(0, "run", write("both.yaml", both), "muted");
+    }
+
+    @Test
     void yaml_values_become_options_and_a_typed_key_replaces_only_itself() throws IOException {
         String file = write("faultline.yaml", """
             tests:

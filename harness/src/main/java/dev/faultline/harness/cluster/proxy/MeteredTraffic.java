@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * depend on what the injection knows.
  *
  * <p>On a shared host only UDP on the system's ports counts. TCP on those ports is closed at every other address, and
- * the remaining traffic belongs to the host's owner.
+ * the remaining traffic may belong to the host's owner. A partition also watches the {@link ListenerConnections} there.
  */
 record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
     /** Matches the established connections that this node opened, other than those of its proxies. */
@@ -64,7 +64,35 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
 
     @Override
     public Watch acrossPartition(Set<Link> links, int port) {
-        return watch(arrivals(links, port), "%2$s still received %1$d packets from %3$s at %4$s");
+        Watch packets = watch(arrivals(links, port), "%2$s still received %1$d packets from %3$s at %4$s");
+        if (port > 0 || network.nodes.stream().noneMatch(ProxiedNode::isShared)) {
+            return packets;
+        }
+        Watch connections = onUndeclaredPorts(links);
+        return () -> Stream.concat(packets.findings().stream(), connections.findings().stream())
+                .toList();
+    }
+
+    private Watch onUndeclaredPorts(Set<Link> links) {
+        var before = onEach(links.stream().map(link -> network.node(link.to())), ListenerConnections::on);
+        return () -> {
+            var now = onEach(network.nodes.stream(), ListenerConnections::on);
+            List<Finding> findings = new ArrayList<>();
+            for (Link link : links) {
+                ProxiedNode receiver = network.node(link.to());
+                ListenerConnections sender = Objects.requireNonNull(now.get(network.node(link.from())));
+                Objects.requireNonNull(now.get(receiver))
+                        .receivingFrom(sender, Objects.requireNonNull(before.get(receiver)))
+                        .map(socket -> "%s still received data from %s on an undeclared port (%s)"
+                                .formatted(link.to(), link.from(), socket))
+                        .ifPresent(what -> findings.add(bypass(what)));
+            }
+            return findings;
+        };
+    }
+
+    private static Finding bypass(String what) {
+        return new Finding(false, "the system BYPASSED the fault: " + what);
     }
 
     @Override
@@ -239,7 +267,7 @@ record MeteredTraffic(ProbedNetwork network) implements SystemTraffic {
         packets.forEach((flow, count) -> {
             if (flow.kind == Kind.ESCAPED) {
                 String what = format.formatted(count, flow.node, flow.peer, flow.address);
-                findings.add(new Finding(false, "the system BYPASSED the fault: " + what));
+                findings.add(bypass(what));
             }
         });
         return findings;

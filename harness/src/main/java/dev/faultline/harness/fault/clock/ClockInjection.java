@@ -118,7 +118,7 @@ final class ClockInjection implements Injection {
         families.put(name, family);
         if (owners.bypassed(List.of(main.pid()))
                 && owners.bypassed(family.moved().keySet())) {
-            bypasses.put(name, owners.subject(name) + " was not skewed");
+            bypasses.put(name, owners.describeBypass(name, "skewed"));
         }
     }
 

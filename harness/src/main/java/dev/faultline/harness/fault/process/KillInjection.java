@@ -31,6 +31,7 @@ final class KillInjection implements Injection {
     private final Map<String, Process> successors = new TreeMap<>();
     private final List<String> survivors = new ArrayList<>();
     private final Map<String, String> forced = new ConcurrentSkipListMap<>();
+    private final Map<String, String> bypasses = new TreeMap<>();
     private final long from;
     private long to;
     private Duration startup = Duration.ZERO;
@@ -75,7 +76,10 @@ final class KillInjection implements Injection {
 
     @Override
     public void observe() {
-        noteSurvivors(node -> process(node).isPresent() || stillListens(node));
+        noteSurvivors(node -> process(node).isPresent());
+        if (!(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof ProcessNamespaces)) {
+            nodes.stream().filter(node -> !survivors.contains(node.name())).forEach(this::noteListener);
+        }
         to = field.clock().nanos();
     }
 
@@ -83,10 +87,13 @@ final class KillInjection implements Injection {
      * A container's processes end together, but on a host the server may run outside its unit, as with {@code docker run}.
      * Process 1 keeps the socket of a service that systemd activates.
      */
-    private boolean stillListens(Node node) {
-        return !(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof ProcessNamespaces)
-                && PortOwners.on(field.cluster(), field.system(), node).pids().stream()
-                        .anyMatch(pid -> pid != 1);
+    private void noteListener(Node node) {
+        List<Long> pids = PortOwners.on(field.cluster(), field.system(), node).pids().stream()
+                .filter(pid -> pid != 1)
+                .toList();
+        if (!pids.isEmpty()) {
+            bypasses.put(node.name(), new PortOwners(pids).describeBypass(node.name(), "stopped"));
+        }
     }
 
     @Override
@@ -102,7 +109,8 @@ final class KillInjection implements Injection {
                 .allMatch(
                         e -> successors.containsKey(e.getKey()) && !e.getValue().equals(successors.get(e.getKey())));
         Map<String, Object> numbers = new TreeMap<>();
-        List<String> parts = new ArrayList<>(forced.values());
+        List<String> parts = new ArrayList<>(bypasses.values());
+        parts.addAll(forced.values());
         victims.forEach((name, victim) -> {
             Process successor = successors.get(name);
             String next = successor == null ? "-" : Long.toString(successor.pid());
@@ -129,7 +137,7 @@ final class KillInjection implements Injection {
             parts.add("a process was still alive on " + String.join(" ", survivors));
         }
         return new Evidence(
-                survivors.isEmpty() && replaced,
+                survivors.isEmpty() && bypasses.isEmpty() && replaced,
                 from,
                 to,
                 "the old process (id and start time) is gone, and a new process "

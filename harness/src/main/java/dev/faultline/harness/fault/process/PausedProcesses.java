@@ -45,7 +45,7 @@ final class PausedProcesses {
     Optional<String> bypass() {
         PortOwners owners = PortOwners.on(field.cluster(), field.system(), node);
         return owners.bypassed(others) && owners.bypassed(Set.of(first.pid()))
-                ? Optional.of(owners.subject(node.name()) + " was not paused")
+                ? Optional.of(owners.describeBypass(node.name(), "paused"))
                 : Optional.empty();
     }
 

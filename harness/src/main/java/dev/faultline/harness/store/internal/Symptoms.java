@@ -13,9 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Names what is wrong with a run in words that stay the same from run to run, such as {@code set: lost}. */
 public final class Symptoms {
+    /** The detail of a finding that lists the symptoms of an INVALID run's doubts, which are not among its causes. */
+    public static final String DOUBTS = "doubts";
+
     private static final String OF_LOGS = "logs: ";
     private static final int CHARS_MAX = 120;
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
@@ -85,7 +89,22 @@ public final class Symptoms {
     private static String ofCause(VerdictRecord.Reason cause) {
         Optional<String> check =
                 cause.claim() == null ? OldRecords.check(cause.sentence()) : Optional.ofNullable(cause.check());
-        return cause.code() + check.map(name -> ": \"" + name + "\"").orElse("");
+        return ofCause(cause.code(), check.orElse(null));
+    }
+
+    /** @param check the name of the user's check that is undecided, if any */
+    public static String ofCause(String code, @Nullable String check) {
+        return check == null ? code : code + ": \"" + check + "\"";
+    }
+
+    /** One for each kind of doubt and each undecided checker of an INVALID run. */
+    public static List<String> ofDoubts(VerdictRecord verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.kind() == VerdictKind.UNKNOWN)
+                .flatMap(found -> found.details().get(DOUBTS) instanceof List<?> doubts
+                        ? doubts.stream().map(String::valueOf)
+                        : Stream.of(found.checker() + ": unknown"))
+                .toList();
     }
 
     /** The kinds of anomaly that one checker has found, in alphabetical order. */

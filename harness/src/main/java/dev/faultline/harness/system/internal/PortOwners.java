@@ -40,8 +40,9 @@ public record PortOwners(List<Long> pids) {
         return !pids.isEmpty() && Collections.disjoint(pids, reached);
     }
 
-    /** The subject of a sentence about a bypass. */
-    public String subject(String node) {
-        return "process " + pids.get(0) + ", which owns the service's port on " + node + ",";
+    /** Describes a bypass. A proxy in front of the server cannot be told from a server that runs outside the service. */
+    public String describeBypass(String node, String missedEffect) {
+        return "process " + pids.get(0) + ", which owns the service's port on " + node + ", was not " + missedEffect
+                + " (start it as part of the service or, if it is a proxy, declare the server's own port)";
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.faultline.harness.cluster.Addressing;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
@@ -274,5 +275,16 @@ class OtherEnginesTest {
                 .isInstanceOf(ProviderException.class)
                 .hasMessageEndingWith("-n1 with /dev/fuse and SYS_ADMIN, which disk faults need: error gathering device"
                         + " information while adding custom device \"/dev/fuse\": no such file");
+    }
+
+    @Test
+    void a_network_is_created_without_ipv6_whatever_the_default_of_the_engine() {
+        BridgeNetwork.create(Engine.connect(List.of(engine.address())), "run", Map.of(), Addressing.ANY);
+
+        assertThat(engine.requests)
+                .filteredOn(request -> request.startsWith("POST /networks/create"))
+                .singleElement()
+                .asString()
+                .contains("\"EnableIPv6\":false");
     }
 }

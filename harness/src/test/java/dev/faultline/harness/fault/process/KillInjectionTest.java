@@ -116,5 +116,7 @@ class KillInjectionTest {
         injection.observe();
         injection.heal();
         assertThat(injection.evidence().proved()).isEqualTo(proved);
+        assertThat(injection.evidence().summary().matches("process 77, .* was not stopped .*if it is a proxy.*"))
+                .isEqualTo(!proved);
     }
 }

@@ -22,13 +22,11 @@ public record KnownBugs(Map<String, String> reasons) {
         return !symptoms.isEmpty() && reasons.keySet().containsAll(symptoms);
     }
 
-    /** A violation outranks an undecided checker in a verdict. A muted one must not hide it, so it is then a symptom too. */
+    /** A violation outranks a doubt in a verdict. A muted one must not hide it, so it is then a symptom too. */
     public List<String> symptoms(VerdictRecord verdict) {
         List<String> symptoms = new ArrayList<>(Symptoms.orCauses(verdict));
         if (verdict.kind() == VerdictKind.INVALID && mute(symptoms)) {
-            verdict.findings().stream()
-                    .filter(found -> found.kind() == VerdictKind.UNKNOWN)
-                    .forEach(found -> symptoms.add(found.checker() + ": unknown"));
+            symptoms.addAll(Symptoms.ofDoubts(verdict));
         }
         return symptoms;
     }

@@ -9,10 +9,12 @@ import dev.faultline.harness.run.internal.verdict.Result.Check;
 import dev.faultline.harness.run.internal.verdict.Result.Doubt;
 import dev.faultline.harness.run.internal.verdict.Result.Excuse;
 import dev.faultline.harness.run.internal.verdict.Result.Remark;
+import dev.faultline.harness.store.ClaimRecord.State;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.Symptoms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -74,6 +76,14 @@ public final class Results {
                 .toList();
         Map<String, Object> details = new LinkedHashMap<>(proofDetails);
         details.put("causes", doubts);
+        if (!doubts.isEmpty() && claims.stream().anyMatch(claim -> claim.state() == State.VIOLATED)) {
+            details.put(
+                    Symptoms.DOUBTS,
+                    all(Doubt.class)
+                            .map(doubt -> Symptoms.ofCause(doubt.cause().code(), doubt.check()))
+                            .distinct()
+                            .toList());
+        }
         if (all(Doubt.class)
                 .anyMatch(doubt ->
                         doubt.cause() == Cause.OUTAGE_AFTER_FAULTS || doubt.cause() == Cause.MEMBER_NOT_SERVING)) {

@@ -149,9 +149,13 @@ public final class InitCommand implements Callable<Integer> {
 
     /** @param tried whether the client of the section has succeeded on the running stack */
     private int next(String added, boolean tried) throws IOException {
-        if (UNFINISHED.matcher(added).find()) {
+        if (UNFINISHED.matcher(added.replace(OpenPath.TO_DO, "")).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
+        } else if (added.contains(OpenPath.TO_DO)) {
+            // A guessed path could be a static page, which would pass every test.
+            System.out.println("next: ./faultline init --check " + file
+                    + " to fill in {path}, which the tests need; if it passes, " + run());
         } else {
             ComposeSystem.of(file.toString()); // Reports a mistake now, and not at the first run.
             String run = run();

@@ -32,7 +32,8 @@ public final class OpenPath {
             "/api",
             "/api/");
 
-    static final String TO_DO = "To do: replace {path} with a path that answers a GET, or let init --check find one.";
+    public static final String TO_DO =
+            "To do: replace {path} with a path that answers a GET, or let init --check find one.";
 
     private static final Pattern USE = Pattern.compile("(?<=\\{port}|GET )\\{path}");
 
