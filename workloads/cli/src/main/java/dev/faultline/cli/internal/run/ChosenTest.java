@@ -10,6 +10,9 @@ import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.internal.DeclaredTest;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.system.Origin;
+import dev.faultline.harness.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -82,10 +87,16 @@ record ChosenTest(Path file, DeclaredTest declared) {
         return new KnownBugs(declared.known());
     }
 
-    /** The command that repeats a run of this test. */
-    String command(long seed, ClassPathOption classPath) {
-        return Words.inShell(classPath.in(
-                List.of(Places.program(), "run", Places.fromTop(file), name(), "--seed", Long.toString(seed))));
+    /** The command that repeats a run of this test, with the variables that the test does not set itself. */
+    String command(long seed, SystemUnderTest system, ClassPathOption classPath) {
+        RecordedVariables used = system.origin().map(Origin::variables).orElse(RecordedVariables.NONE);
+        Map<String, String> values = new TreeMap<>(used.values());
+        Set<String> secret = new TreeSet<>(used.secret());
+        values.keySet().removeAll(declared.env().keySet());
+        secret.removeAll(declared.env().keySet());
+        return new RecordedVariables(values, used.unset(), secret)
+                .around(Words.inShell(classPath.in(List.of(
+                        Places.program(), "run", Places.fromTop(file), name(), "--seed", Long.toString(seed)))));
     }
 
     /**

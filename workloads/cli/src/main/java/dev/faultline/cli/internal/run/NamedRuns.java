@@ -10,6 +10,7 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,13 +78,15 @@ public final class NamedRuns {
     }
 
     private static RunResults results(ChosenTest test, String name, RunCommand run, Consumer<TestCase> cases) {
+        SystemUnderTest system = run.options.resolve(run.options.seed()).system();
         return new RunResults(
                 name,
                 cases,
                 run.asJson,
                 run.notes,
                 test.knownBugs(),
-                (seed, stored) -> name.equals(test.name()) ? test.command(seed, run.options.classPath) : stored);
+                (seed, stored) ->
+                        name.equals(test.name()) ? test.command(seed, system, run.options.classPath) : stored);
     }
 
     private static void printTable(List<TestCase> tests, Console console) {

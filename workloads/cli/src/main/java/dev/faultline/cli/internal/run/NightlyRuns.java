@@ -65,9 +65,10 @@ final class NightlyRuns {
         double seconds = (clock.nanos() - began) / 1e9;
         String expected = entry.options().settings().get(Setting.EXPECT);
         ChosenTest named = entry.listed().named();
+        var resolved = entry.options().resolve(seed);
         String command = named == null
-                ? entry.options().resolve(seed).command()
-                : named.command(seed.value(), entry.options().classPath);
+                ? resolved.command()
+                : named.command(seed.value(), resolved.system(), entry.options().classPath);
         if (end instanceof Judged judged) {
             VerdictRecord verdict = judged.verdict();
             List<String> symptoms = entry.listed().knownBugs().symptoms(verdict);
