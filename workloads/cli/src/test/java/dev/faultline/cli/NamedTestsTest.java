@@ -169,6 +169,7 @@ class NamedTestsTest {
         b: {env: {SYNCC: "off"}}    | uses the variable SYNCC. Did you mean SYNC?
         b: {known: {lost: ""}}      | must give a reason
         b: {schedule: none.json}    | FOLDER/none.json
+        b: {faults: ["connection:lost-reply"]} | connection:lost-reply-client needs only one
         b c: {}                     | a name must begin with a letter
         """)
     void a_mistake_in_any_test_is_rejected_with_its_line(String test, String error) throws IOException {

@@ -117,9 +117,9 @@ final class WritesPicture {
                 ? (burst.size() == 1 ? " It took " : " The quickest took ") + scene.duration(quickest) + "."
                 : "";
         group(
-                count(burst.size(), "write") + were(burst.size()) + "sent" + once + ", and then duplicated",
+                count(burst.size(), "write") + were(burst.size()) + "requested" + once + ", and then duplicated",
                 took,
-                "sent" + once + ", then duplicated");
+                "requested" + once + ", then duplicated");
         lanes.points("duplicated", burst, op -> op.mark(Look.TWICE));
         PictureOperation read = scene.get(duplicated.read());
         String repeated = PictureText.cut(PictureText.list(duplicated.values()), 80);

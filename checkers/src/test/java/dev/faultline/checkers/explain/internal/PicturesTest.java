@@ -126,7 +126,7 @@ class PicturesTest {
         Picture picture = picture(new SetChecker().withoutDuplicates());
 
         assertThat(titles(picture))
-                .containsExactly("1 write was sent once, and then duplicated", "8 came back more than once");
+                .containsExactly("1 write was requested once, and then duplicated", "8 came back more than once");
         assertThat(picture.at()).isEqualTo(11 * MS);
     }
 

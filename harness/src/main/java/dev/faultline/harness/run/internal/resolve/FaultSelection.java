@@ -148,15 +148,19 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
                 ? system instanceof ServesOneApplication && !clientShapes.isEmpty()
                 : clientShapes.contains(parts[1])
                         || (system instanceof ServesOneApplication && clientShapes.contains(parts[1] + "-client"));
+        if (!onClients && nodes < kind.nodesMin() && !clientShapes.isEmpty()) {
+            String twin = parts[parts.length - 1] + "-client";
+            throw tooFewNodes(
+                    kind,
+                    "; " + name + ":" + (clientShapes.contains(twin) ? twin : clientShapes.get(0)) + " needs only one");
+        }
         if (!onClients && !kind.possibleOn(system)) {
             throw Words.unknown(
                     "--faults", "fault of " + system.name(), name, Faults.namesOn(system, Faults.available(system)));
         }
         requireInjected("--faults", name);
         if (!onClients && nodes < kind.nodesMin()) {
-            String hint = clientShapes.isEmpty() ? "" : "; " + name + ":" + clientShapes.get(0) + " needs only one";
-            throw new IllegalArgumentException(
-                    "--faults: a " + name + " needs at least " + kind.nodesMin() + " nodes, not " + nodes + hint);
+            throw tooFewNodes(kind, "");
         }
         if (most(kind) == 0) {
             String option = kind.listedBy().orElse("");
@@ -171,6 +175,11 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         FaultKind chosen = parts.length > 1 ? inShape(kind, parts[1]) : onClients ? kind.onClients() : kind;
         requireAvailable("--faults", word, lacking.of(chosen));
         return held(lacking.without(chosen));
+    }
+
+    private IllegalArgumentException tooFewNodes(FaultKind kind, String hint) {
+        return new IllegalArgumentException(
+                "--faults: a " + kind.name() + " needs at least " + kind.nodesMin() + " nodes, not " + nodes + hint);
     }
 
     private FaultKind adapted(FaultKind kind) {
