@@ -3,12 +3,15 @@ package dev.faultline.node.real;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /** What tests need on this machine's own network. */
@@ -17,14 +20,19 @@ final class Loopback {
 
     private static final SplittableRandom PORTS = new SplittableRandom();
 
+    /** A killed node's TCP port looks free, so the UDP port of the same number reserves it against tests in other JVMs. */
+    private static final List<DatagramSocket> RESERVATIONS = new CopyOnWriteArrayList<>();
+
     private Loopback() {}
 
     /** One that nobody listens to, and that the system gives to nobody who connects: those are higher. */
     static int freePort() {
         while (true) {
             int port = PORTS.nextInt(10_000, 32_000);
-            try (ServerSocket socket = new ServerSocket(port)) {
-                return socket.getLocalPort();
+            try {
+                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port).close();
+                return port;
             } catch (IOException e) {
                 // Taken: another.
             }
