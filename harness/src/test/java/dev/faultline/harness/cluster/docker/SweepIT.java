@@ -21,13 +21,13 @@ class SweepIT {
             Guests.of(left).start(left.node("n1"), Containerized::nodeImage);
             String prefix = "faultline-" + process.pid() + "-";
             assertThat(Sweep.run()).as("while the owner lives").noneMatch(name -> name.startsWith(prefix));
-            assertThat(remaining("left-behind")).isEqualTo(5);
+            assertThat(remaining("left-behind")).isEqualTo(6);
 
             process.destroyForcibly().waitFor();
             assertThat(Sweep.run())
                     .filteredOn(name -> name.startsWith(prefix))
-                    .as("a node, its proxy, its guest, what that borrows, and a network")
-                    .hasSize(5);
+                    .as("a node, its proxy, its guest, the guest's helper, what the guest borrows, and a network")
+                    .hasSize(6);
             assertThat(remaining("left-behind")).isZero();
             assertThat(left.nodes()).hasSize(1);
         }
