@@ -1,7 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.run.Progress;
-import dev.faultline.harness.run.internal.sweep.PointSweep;
+import dev.faultline.harness.run.internal.crashpoints.PointSweep;
 import dev.faultline.harness.system.TellsRole.Standing;
 import dev.faultline.harness.time.Clock;
 import java.util.HashSet;

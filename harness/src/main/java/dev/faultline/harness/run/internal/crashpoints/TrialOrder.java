@@ -1,4 +1,4 @@
-package dev.faultline.harness.run.internal.sweep;
+package dev.faultline.harness.run.internal.crashpoints;
 
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;

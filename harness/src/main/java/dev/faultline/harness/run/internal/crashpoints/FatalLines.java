@@ -1,4 +1,4 @@
-package dev.faultline.harness.run.internal.sweep;
+package dev.faultline.harness.run.internal.crashpoints;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.fault.Field;

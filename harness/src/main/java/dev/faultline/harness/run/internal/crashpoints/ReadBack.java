@@ -1,4 +1,4 @@
-package dev.faultline.harness.run.internal.sweep;
+package dev.faultline.harness.run.internal.crashpoints;
 
 import dev.faultline.harness.client.UnreadableData;
 import dev.faultline.harness.operation.Completion;

@@ -1,4 +1,4 @@
-package dev.faultline.harness.run.internal.sweep;
+package dev.faultline.harness.run.internal.crashpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

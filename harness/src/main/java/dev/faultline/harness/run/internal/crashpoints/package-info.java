@@ -1,5 +1,5 @@
 /** The sweep of crash points: a census of the file calls, and then one trial after another on the same cluster. */
 @NullMarked
-package dev.faultline.harness.run.internal.sweep;
+package dev.faultline.harness.run.internal.crashpoints;
 
 import org.jspecify.annotations.NullMarked;
