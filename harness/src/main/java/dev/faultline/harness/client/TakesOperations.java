@@ -5,6 +5,7 @@ import dev.faultline.harness.option.Options;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A system whose clients receive the workload's operations directly and know how to perform them. Any workload that
@@ -22,6 +23,14 @@ public interface TakesOperations {
     /** Whether its clients support an operation that a workload can do without, such as {@code cas}. By default they do. */
     default boolean knows(String workload, String function) {
         return true;
+    }
+
+    /**
+     * The operations that the user has declared for this workload; by default none. A hunt runs a declared workload without being told to,
+     * and {@code register} offers deletions if they include {@code delete}.
+     */
+    default Set<String> declaredOperations(String workload) {
+        return Set.of();
     }
 
     /**

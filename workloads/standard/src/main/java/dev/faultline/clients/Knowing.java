@@ -23,6 +23,11 @@ record Knowing(TakesOperations clients, Set<String> workloads) implements TakesO
     }
 
     @Override
+    public Set<String> declaredOperations(String workload) {
+        return clients.declaredOperations(workload);
+    }
+
+    @Override
     public void requireSupported(String workload, Options options) {
         clients.requireSupported(workload, options);
     }

@@ -1,5 +1,7 @@
 package dev.faultline.hunt.internal;
 
+import dev.faultline.harness.client.ReadGuarantee;
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
@@ -197,7 +199,18 @@ public record Guarantees(
         Options resolved = Allowed.options(check.options(), system, check.workload());
         boolean assumed = !(system instanceof LockStep) || BASIC_WORKLOADS.contains(check.name());
         return !check.workload().isHuntedOnlyByName(system)
-                && (check.isNamed() || (assumed && check.workload().isGuaranteedBy(system, resolved)));
+                && (check.isNamed()
+                        || isDeclared(system, check, resolved)
+                        || (assumed && check.workload().isGuaranteedBy(system, resolved)));
+    }
+
+    /** If reads may be stale, a declaration implies only {@code set}, which waits for late data. */
+    private static boolean isDeclared(SystemUnderTest system, Check check, Options resolved) {
+        boolean stale = system instanceof ReadGuarantee.Stated stated
+                && stated.readGuarantee(resolved) == ReadGuarantee.MAY_BE_STALE;
+        return system instanceof TakesOperations clients
+                && !clients.declaredOperations(check.name()).isEmpty()
+                && (!stale || check.name().equals("set"));
     }
 
     /** The options that the system or this workload declares, if it allows their values. */

@@ -115,7 +115,11 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
         if (!hasCas) {
             options.set(1, Option.oneOf(CAS, WITH_CAS, "no"));
         }
-        if (system instanceof Registers.Offered offered && offered.deletes()) {
+        boolean deletes = system instanceof Registers.Offered offered
+                ? offered.deletes()
+                : system instanceof TakesOperations clients
+                        && clients.declaredOperations(name()).contains("delete");
+        if (deletes) {
             options.add(WITH_DELETES);
         }
         return options;

@@ -57,7 +57,7 @@ record Endpoint(
         if (signature.function().equals("cas") && !versioned && !template.uses("old")) {
             throw operation.wrong("the request must use {old}, or a version that the read captures");
         }
-        boolean isWrite = signature.function().equals("write");
+        boolean isWrite = List.of("write", "delete").contains(signature.function());
         if (isWrite && !versioned && operation.get("rejected").isPresent()) {
             throw operation.wrong("rejected applies only to a write that uses a version that the read captures");
         }

@@ -186,7 +186,8 @@ public final class HttpClients implements TakesOperations {
         Map<String, Endpoint> endpoints = new LinkedHashMap<>();
         for (Signature signature : signatures) {
             String function = signature.function();
-            if (!function.equals("cas") || section.get(function).isPresent()) {
+            if (!List.of("cas", "delete").contains(function)
+                    || section.get(function).isPresent()) {
                 Endpoint read = endpoints.get("read");
                 Set<String> versions = read == null ? Set.of() : read.captures().names();
                 endpoints.put(function, Endpoint.of(signature, section.need(function), shared, versions));
@@ -207,6 +208,11 @@ public final class HttpClients implements TakesOperations {
     @Override
     public boolean knows(String workload, String function) {
         return endpoints(workload).containsKey(function);
+    }
+
+    @Override
+    public Set<String> declaredOperations(String workload) {
+        return Set.copyOf(sections.getOrDefault(workload, Map.of()).keySet());
     }
 
     @Override

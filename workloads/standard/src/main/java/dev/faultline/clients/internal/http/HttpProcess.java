@@ -45,7 +45,7 @@ record HttpProcess(
         String traceparent = sender.startTrace(id);
         Completion completion = complete(invocation);
         List<Reply> replies = sender.takeReplies();
-        Endpoint endpoint = endpoints.get(invocation.function());
+        Endpoint endpoint = endpoints.get(function(invocation));
         if (endpoint != null && !invocation.function().equals(Signature.PROBE)) {
             RequestTemplate request = endpoint.template();
             log.add(
@@ -58,11 +58,19 @@ record HttpProcess(
         return completion;
     }
 
+    /** A history records the deletion of a register as a write of nil. */
+    private static String function(Invocation invocation) {
+        boolean deletes = invocation.function().equals("write")
+                && invocation.value() instanceof List<?> keyed
+                && keyed.get(1) == null;
+        return deletes ? "delete" : invocation.function();
+    }
+
     /** Performs the operation, and leaves its replies with the sender. */
     Completion complete(Invocation invocation) throws InterruptedException {
-        Endpoint endpoint = endpoints.get(invocation.function());
+        Endpoint endpoint = endpoints.get(function(invocation));
         if (endpoint == null) {
-            return Completion.fail(invocation.value(), "not sent: the client declares no " + invocation.function());
+            return Completion.fail(invocation.value(), "not sent: the client declares no " + function(invocation));
         }
         Map<String, Object> values = placeholders(endpoint, invocation);
         if (endpoint.signature().name().equals("set.add")) {

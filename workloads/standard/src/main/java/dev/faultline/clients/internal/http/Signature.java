@@ -30,6 +30,7 @@ record Signature(String section, String function, List<String> required, List<St
             of("register", "read", "key", "", "result absent capture"),
             of("register", "write", "key value", "", "rejected"),
             of("register", "cas", "key value", "old", "rejected"),
+            of("register", "delete", "key", "", "rejected"),
             of("counter", "add", "key", "value", ""),
             of("counter", "read", "key", "", "result absent"),
             of("bank", "open", "", "balances account balance", ""),

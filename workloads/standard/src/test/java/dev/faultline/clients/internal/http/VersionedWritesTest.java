@@ -127,4 +127,18 @@ class VersionedWritesTest extends ScriptedClients {
         assertThatThrownBy(() -> parse(Map.of("register", Map.of("read", READ, "write", PUT, "cas", cas))))
                 .hasMessage("client: register.cas: the request must use {old}, or a version that the read captures");
     }
+
+    @Test
+    void a_write_of_nil_is_sent_as_the_declared_delete_with_or_without_a_version() throws Exception {
+        open("register", Map.of("register", Map.of("read", READ, "write", PUT, "delete", "DELETE /{key}")));
+        assertThat(call("write", Arrays.asList("k", null), DONE).outcome()).isEqualTo(OK);
+        assertThat(sent()).containsExactly("DELETE /k");
+
+        Map<String, ?> versioned = Map.of("request", "DELETE /{key}?r={rev}", "rejected", 409);
+        open("register", Map.of("register", Map.of("read", READ, "write", PUT, "delete", versioned)));
+        assertThat(call("write", Arrays.asList("k", null), holds(1, 7), CONFLICT, holds(2, 8), DONE)
+                        .outcome())
+                .isEqualTo(OK);
+        assertThat(sent()).containsExactly("GET /k", "DELETE /k?r=7", "GET /k", "DELETE /k?r=8");
+    }
 }
