@@ -30,6 +30,7 @@ final class OptionGroups {
         Existing hosts: --host-unit --host-start --host-process --host-data
         Kubernetes: --context --kubeconfig --namespace --values --settings --tools-image --allow
         Metrics and alerts: --scrape --scrape-interval --prometheus --plot --alert-rules
+        Crash images: --crash-images --crash-shapes
         Backup drill: --backup-at
         Output: --results --junit --summary --json --verbose --capture --leave-running --dry-run
         """;

@@ -86,6 +86,7 @@ public record Resolver(
         settings.find(Setting.BACKUP_AT)
                 .ifPresent(at -> BackupOption.validate(
                         at, time, provider.name(), provider::offers, system, load, faults.plan()));
+        CrashImageOptions.validate(this, load, nodes(), faults.plan());
         Options options = options();
         Workload.Shape shape = new Workload.Shape(nodes(), clients, pacing.mean(time), time, pacing);
         checkSingleValues();

@@ -232,6 +232,15 @@ final class SettingOptions {
                         "Takes a backup at this time during the load. After the load, destroys the data of all nodes,"
                                 + " restores the backup and checks it. Needs the provider docker, and the workload bank, set or"
                                 + " set-full."),
+                value(
+                        Setting.CRASH_IMAGES,
+                        "TIME",
+                        "Records the file calls of a single node. After the load, spends up to this long"
+                                + " on starting the server on the states that a power failure could have left."),
+                value(
+                        Setting.CRASH_SHAPES,
+                        "SHAPE,...",
+                        "The power failures of --crash-images: lose, torn, reorder or lose-strict. Default: ${DEFAULT-VALUE}."),
                 flag(
                         Setting.CAPTURE,
                         "Captures each node's network traffic and keeps the newest 64 MiB as a pcap file. These"
