@@ -20,7 +20,7 @@ public final class StagedDisk {
     /** Whether its file stays whole. */
     public boolean staysWhole;
 
-    /** Bytes that are never synced, and read the same when they are lost. */
+    /** Bytes that its system preallocates once syncs are stalled. They read the same when they are lost. */
     public long setAside;
     /** How often a stalled disk is asked before its system writes. */
     public int looksUntilWrite;
@@ -59,8 +59,10 @@ public final class StagedDisk {
         syncs += mode.equals("lie") && !idle ? 1 : 0;
         looksUntilWrite -= mode.equals("stall") ? 1 : 0;
         long waiting = mode.equals("stall") && !idle && looksUntilWrite < 0 ? UNSYNCED : 0;
-        return "bytesUnsynced\t" + (setAside + waiting) + "\ntearable\t" + waiting + "\nsyncsLiedTo\t" + syncs
-                + "\ndelays\t" + calls + "\neio\t" + calls + "\nenospc\t" + calls + "\n";
+        long unsynced = waiting + (mode.equals("stall") ? setAside : 0);
+        return "bytesUnsynced\t" + unsynced + "\nwrites\t" + unsynced + "\nlosable\t" + (readsTheSame ? 0 : waiting)
+                + "\ntearable\t" + waiting + "\nsyncsLiedTo\t" + syncs + "\ndelays\t" + calls + "\neio\t" + calls
+                + "\nenospc\t" + calls + "\n";
     }
 
     private String lose(boolean torn) {
@@ -68,7 +70,7 @@ public final class StagedDisk {
             return "";
         }
         String bytes = "bytes\twal\t" + UNSYNCED + "\t" + (readsTheSame || looksUntilWrite > 0 ? 0 : UNSYNCED) + "\n";
-        return bytes + (torn ? "torn\twal\t0\t" + UNSYNCED + "\t512\n" : "");
+        return bytes + (torn && !readsTheSame ? "torn\twal\t0\t" + UNSYNCED + "\t512\n" : "");
     }
 
     /** A file is written and synced: what dd says of it. */

@@ -262,6 +262,16 @@ class DiskIT {
         assertThat(on("cd / && faultline-disk lose torn 1")).contains("torn\t/log\t300\t300\t212");
     }
 
+    @Test
+    void syncs_go_on_until_a_power_failure_would_change_a_byte() {
+        on("cd /data && printf old > log && fallocate -l 64000000 log && sync log . && faultline-disk stall");
+        assertThat(on("cd /data && truncate -s 3 log && truncate -s 64000000 log && faultline-disk stats"))
+                .contains("bytesUnsynced\t63999997", "losable\t0");
+        assertThat(on("cd /data && sync log && printf new 1<> log && faultline-disk stats"))
+                .contains("losable\t1");
+        assertThat(on("timeout -s KILL 1 sync /data/log; faultline-disk lose")).contains("bytes\t/log\t3\t3\t");
+    }
+
     /** Thousands of seeded operations, with crashes between, end where a model in memory says. */
     @Test
     void random_operations_leave_what_the_model_says() {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Kills processes and discards their unsynced writes. The proof uses the process's identity and the data that the disk
@@ -26,8 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * ignored fsync calls, the kill happens at the heal, so that all writes that only appeared to be synced are lost.
  */
 final class LostWritesInjection implements Injection {
-    private static final String UNSYNCED = "bytesUnsynced";
     private static final Duration TO_WRITE = Duration.ofSeconds(5);
+    private static final Duration TO_START_WRITING = Duration.ofSeconds(10);
     private static final Duration TO_TEAR = Duration.ofSeconds(10);
     private static final Duration PACE = Duration.ofMillis(50);
 
@@ -37,6 +38,7 @@ final class LostWritesInjection implements Injection {
     private final List<Node> nodes;
     private final Map<String, Process> victims = new ConcurrentHashMap<>();
     private final Set<Node> answering = new HashSet<>();
+    private final Set<Node> readyToLose = ConcurrentHashMap.newKeySet();
     private final Map<String, Loss> losses = new ConcurrentHashMap<>();
     private final Map<String, Long> lies = new ConcurrentHashMap<>();
     private final long from;
@@ -55,6 +57,10 @@ final class LostWritesInjection implements Injection {
             });
         } else {
             AllAtOnce.each(nodes, this::awaitSomethingToLose);
+            // A server that has just started may answer long before it has replayed its log and writes again.
+            await(
+                    TO_START_WRITING,
+                    () -> !readyToLose.isEmpty() || nodes.stream().anyMatch(node -> count(node, "losable") > 0));
             crash();
         }
         this.from = field.clock().nanos();
@@ -65,30 +71,36 @@ final class LostWritesInjection implements Injection {
     }
 
     private long liedTo(Node node) {
-        return new NodeDisk(field.cluster(), node).stats().getOrDefault("syncsLiedTo", 0L);
+        return count(node, "syncsLiedTo");
+    }
+
+    private long count(Node node, String counter) {
+        return new NodeDisk(field.cluster(), node).stats().getOrDefault(counter, 0L);
     }
 
     /**
-     * Only a write that crosses a sector boundary can be torn, and most log writes are shorter than a sector, so syncs
-     * continue until such a write arrives. Data that was already unsynced does not end the wait: it may be preallocated
-     * space, which reads the same after it is lost.
+     * Waits for a new write, and until a power failure would change a byte. Unsynced bytes alone are not enough: preallocated
+     * space reads the same after it is lost. Only a write that crosses a sector boundary can be torn, and most log writes are
+     * shorter than a sector, so syncs continue until such a write arrives.
      */
     private void awaitSomethingToLose(Node node) {
         NodeDisk disk = new NodeDisk(field.cluster(), node);
-        long before = fault.shape().equals("torn") ? 0 : disk.stats().getOrDefault(UNSYNCED, 0L);
+        long before = fault.shape().equals("torn") ? 0 : count(node, "writes");
         if (fault.shape().equals("torn")) {
             disk.command("stall", "torn");
-            awaits(disk, "tearable", 0, TO_TEAR);
+            await(TO_TEAR, () -> count(node, "tearable") > 0);
         }
         disk.command("stall");
-        awaits(disk, UNSYNCED, before, TO_WRITE);
+        if (await(TO_WRITE, () -> {
+            Map<String, Long> stats = disk.stats();
+            return stats.getOrDefault("losable", 0L) > 0 && stats.getOrDefault("writes", 0L) > before;
+        })) {
+            readyToLose.add(node);
+        }
     }
 
-    private boolean awaits(NodeDisk disk, String counter, long before, Duration patience) {
-        return Await.until(field.clock(), patience, PACE, () -> {
-            long count = disk.stats().getOrDefault(counter, 0L);
-            return count > 0 && count != before;
-        });
+    private boolean await(Duration limit, BooleanSupplier condition) {
+        return Await.until(field.clock(), field.timeout(limit), PACE, condition);
     }
 
     private void crash() {
@@ -132,7 +144,7 @@ final class LostWritesInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        // If all nodes stall together, some may have had no write to tear, or no write at all.
+        // If all nodes stall together, some may have had no write to tear, or none that changed a byte.
         boolean proved = losses.values().stream().anyMatch(fault.shape().equals("torn") ? Loss::torn : Loss::any);
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
@@ -144,7 +156,7 @@ final class LostWritesInjection implements Injection {
             long lied = lies.getOrDefault(node.name(), 0L);
             boolean ended = losses.containsKey(node.name())
                     && !successor.map(victim::equals).orElse(false);
-            proved &= ended && (loss.bytes() == 0 || (loss.any() && (!lies() || lied > 0)));
+            proved &= ended && (!loss.any() || !lies() || lied > 0);
             Map<String, Object> own = new TreeMap<>(loss.numbers());
             own.put("killedPid", victim.pid());
             own.put("newPid", next);

@@ -46,11 +46,19 @@ class LostWritesInjectionTest {
         assertThat(evidence(shape).proved()).isFalse();
     }
 
-    /** As the files of Kafka's indexes. */
+    /** After a restart, etcd cuts its log and preallocates it again. Its first write can come many seconds later. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 200})
+    void preallocated_space_is_not_taken_for_a_write_to_lose(int polls) {
+        cluster.host("n1").disk.setAside = 52_723_472;
+        cluster.host("n1").disk.looksUntilWrite = polls;
+        cluster.host("n3").disk.idle = true;
+        assertThat(evidence("lose").proved()).isTrue();
+    }
+
     @Test
-    void room_that_was_set_aside_is_not_taken_for_a_write_to_lose() {
-        cluster.host("n1").disk.setAside = 1_000_000;
-        cluster.host("n1").disk.looksUntilWrite = 3;
+    void a_node_that_has_only_preallocated_does_not_refute_the_loss_of_another() {
+        cluster.host("n1").disk.readsTheSame = true;
         assertThat(evidence("lose").proved()).isTrue();
     }
 
@@ -70,6 +78,7 @@ class LostWritesInjectionTest {
     @ValueSource(strings = {"lose", "torn", "lie"})
     void writes_that_can_still_be_read_are_not_lost(String shape) {
         cluster.host("n1").disk.readsTheSame = true;
+        cluster.host("n3").disk.readsTheSame = true;
         assertThat(evidence(shape).proved()).isFalse();
     }
 

@@ -22,6 +22,7 @@ static int stats(FILE *out) {
             counters.enospc, counters.delays);
     fprintf(out, "bytesUnsynced\t%jd\ntearable\t%d\nbytesUsed\t%jd\n", (intmax_t)bytes_dirty(), tearable(&write) != NULL,
             (intmax_t)bytes_used());
+    fprintf(out, "losable\t%d\n", losable());
     return DONE;
 }
 

@@ -74,6 +74,17 @@ struct inode {
     struct inode *chain;
 };
 
+/* A name in the volatile tree. */
+struct found {
+    int dir;
+    const char *name;
+    const char *path; /* for printing: it has no control characters */
+    off_t size;
+    struct inode *inode, *parent;
+};
+
+typedef int visitor(const struct found *found, void *with); /* a result other than 0 ends the walk, which returns it */
+
 /* What goes wrong at the moment. */
 struct faults {
     bool stall, stall_torn, crash, lie;
@@ -104,6 +115,8 @@ struct inode *inode_of(const struct stat *st);
 struct inode *inode_at(const char *path); /* NULL when there is none */
 struct inode *root_inode(void);
 void for_each_inode(void (*see)(struct inode *, void *), void *with);
+int walk(visitor *visit, void *with);
+int found_open(const struct found *found);
 void inode_place(struct inode *inode, const struct stat *st);
 void inode_gone(struct inode *inode);
 struct inode *inode_hold(const struct stat *st); /* also of a file without a name; inode_release must follow */
@@ -111,6 +124,7 @@ void inode_release(struct inode *inode);
 void inode_forget_all(void);
 void wrote(struct inode *inode, off_t from, off_t to);
 void resized(struct inode *inode, off_t from, off_t to);
+off_t cut_bytes(const struct inode *inode);
 void mark_cut_bytes(struct inode *inode);
 int sync_file(struct inode *inode, int fd);
 int sync_range(struct inode *inode, int fd, off_t from, off_t to);
@@ -126,10 +140,12 @@ int commit_before_tear(void);
 int keep_appended(struct inode *inode, int fd, off_t end);
 off_t bytes_used(void);
 const char *below(const char *path);
+char *printable(char *text);
 void *allocated(void *memory);
 uint64_t draw(uint64_t *seed);
 
 /* loss.c */
+bool losable(void); /* whether a power failure now would change a byte of a file */
 int lose(FILE *out, bool torn, uint64_t seed);
 
 /* points.c */

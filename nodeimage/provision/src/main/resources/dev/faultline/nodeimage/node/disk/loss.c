@@ -25,20 +25,46 @@ static bool nothing_open(void) {
     }
 }
 
-static off_t differing(int now, int then, off_t from, off_t to) {
-    char a[4096], b[4096];
+static off_t next_data(int fd, off_t from, off_t end) {
+    off_t at = fd < 0 ? end : lseek(fd, from, SEEK_DATA);
+    return at >= 0 ? at : errno == ENXIO ? end : from;
+}
+
+/* Counts the bytes that differ, until it has enough. It skips holes, because a preallocated log can be large. */
+static off_t differing(int now, int then, off_t from, off_t to, off_t enough) {
+    char a[1 << 14], b[sizeof a];
     off_t count = 0;
-    while (from < to) {
-        size_t want = (size_t)(to - from) < sizeof a ? (size_t)(to - from) : sizeof a;
+    while (count < enough && (from = smaller(next_data(now, from, to), next_data(then, from, to))) < to) {
+        size_t want = smaller(to - from, sizeof a);
         memset(a, 0, want);
         memset(b, 0, want);
         if (pread(now, a, want, from) < 0 || (then >= 0 && pread(then, b, want, from) < 0))
             return count;
-        for (size_t i = 0; i < want; i++)
-            count += a[i] != b[i];
+        if (memcmp(a, b, want) != 0)
+            for (size_t i = 0; i < want; i++)
+                count += a[i] != b[i];
         from += want;
     }
     return count;
+}
+
+static int would_change(const struct found *found, void *none) {
+    (void)none;
+    struct inode *inode = found->inode;
+    if (inode->dirty == NULL && cut_bytes(inode) == 0)
+        return 0;
+    int fd = found_open(found), durable = durable_open(inode, O_RDONLY);
+    bool changes = false;
+    for (struct range *range = inode->dirty; range != NULL && !changes; range = range->next)
+        changes = differing(fd, durable, range->from, range->to, 1) > 0;
+    changes = changes || differing(fd, durable, inode->durable_size - cut_bytes(inode), inode->durable_size, 1) > 0;
+    close(fd);
+    close(durable);
+    return changes;
+}
+
+bool losable(void) {
+    return walk(would_change, NULL) > 0;
 }
 
 static const struct entry *named(const struct inode *dir, const char *name) {
@@ -54,7 +80,7 @@ static void tell_bytes(FILE *out, const char *path, int fd, struct inode *inode,
     int durable = durable_open(inode, O_RDONLY);
     for (struct range *range = inode->dirty; range != NULL; range = range->next) {
         bytes += range->to - range->from;
-        differ += differing(fd, durable, range->from, range->to);
+        differ += differing(fd, durable, range->from, range->to, INT64_MAX);
     }
     if (durable >= 0)
         close(durable);

@@ -209,16 +209,17 @@ static int write_now(const char *bytes, size_t size, off_t at, struct fuse_file_
     return put;
 }
 
-/* Whether a sync has to wait: any, or one that comes when there is a write to tear. */
-static bool stalled(void) {
+/* A sync waits only if there is something to lose or to tear. Otherwise its caller would never get to its next write. */
+static bool stalled(bool has_loss) {
     struct unsynced_write write;
-    return faults.stall || (faults.stall_torn && tearable(&write) != NULL);
+    return (faults.stall && has_loss) || (faults.stall_torn && tearable(&write) != NULL);
 }
 
 /* With the lock held. Waits while syncs are stalled. Returns 0 if the sync is to be done, 1 if it is to be ignored, or an error. */
 static int sync_begins(void) {
     hold_up(faults.sync_ms);
-    while (stalled() && !faults.crash) {
+    bool has_loss = faults.stall && losable();
+    while (stalled(has_loss) && !faults.crash) {
         pthread_mutex_unlock(&lock);
         nanosleep(&(struct timespec){0, 2000000}, NULL);
         pthread_mutex_lock(&lock);

@@ -19,6 +19,12 @@ const char *below(const char *path) {
     return path[0] != 0 ? path : ".";
 }
 
+char *printable(char *text) {
+    for (char *at = text; *at != 0; at++)
+        *at = (unsigned char)*at < ' ' ? '?' : *at;
+    return text;
+}
+
 /* splitmix64 */
 uint64_t draw(uint64_t *seed) {
     uint64_t z = *seed += 0x9e3779b97f4a7c15u;
@@ -228,7 +234,7 @@ void resized(struct inode *inode, off_t from, off_t to) {
 }
 
 /* The number of durable bytes that a loss would bring back. */
-static off_t cut_bytes(const struct inode *inode) {
+off_t cut_bytes(const struct inode *inode) {
     return inode->pending.resized ? inode->durable_size - inode->pending.shortest : 0;
 }
 
@@ -468,29 +474,43 @@ int commit_before_tear(void) {
     return commit_journal();
 }
 
-static off_t used_below(int fd) {
-    int again = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *dir = again < 0 ? NULL : fdopendir(again);
-    off_t sum = 0;
+int found_open(const struct found *found) {
+    return openat(found->dir, found->name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+}
+
+static int walk_below(const struct found *top, visitor *visit, void *with) {
+    int result = visit(top, with);
+    if (result != 0 || !S_ISDIR(top->inode->mode))
+        return result;
+    int fd = found_open(top);
+    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
     if (dir == NULL)
-        return 0;
-    for (struct dirent *at; (at = readdir(dir)) != NULL;) {
+        return -errno;
+    for (struct dirent *at; result == 0 && (at = readdir(dir)) != NULL;) {
         struct stat st;
+        char path[2400];
         if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0
             || fstatat(fd, at->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0)
             continue;
-        if (S_ISREG(st.st_mode))
-            sum += st.st_size;
-        int child = S_ISDIR(st.st_mode) ? openat(fd, at->d_name, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
-        if (child >= 0) {
-            sum += used_below(child);
-            close(child);
-        }
+        snprintf(path, sizeof path, "%.2000s/%s", top->path, at->d_name);
+        result = walk_below(&(struct found){fd, at->d_name, printable(path), st.st_size, inode_of(&st), top->inode}, visit, with);
     }
     closedir(dir);
-    return sum;
+    return result;
+}
+
+/* Visits the root and every name below it, a directory before its entries. */
+int walk(visitor *visit, void *with) {
+    return walk_below(&(struct found){volatile_dir, ".", "", 0, root_inode(), NULL}, visit, with);
+}
+
+static int add_size(const struct found *found, void *sum) {
+    *(off_t *)sum += S_ISREG(found->inode->mode) ? found->size : 0;
+    return 0;
 }
 
 off_t bytes_used(void) {
-    return used_below(volatile_dir);
+    off_t sum = 0;
+    walk(add_size, &sum);
+    return sum;
 }
