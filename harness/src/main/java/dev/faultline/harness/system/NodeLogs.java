@@ -127,7 +127,7 @@ public final class NodeLogs {
             return keeps.followLog(cluster, node, lines);
         }
         // The interval matters only where tail cannot use inotify.
-        String script = "tail -q -n 0 -s 0.01 -F -- \"$@\" & read -r _; kill $!";
+        String script = "tail -q -n 0 -s 0.01 -F -- \"$@\" & read -r _; command kill $!";
         List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         command.addAll(system.logs());
         return node.shell().open(command, lines)::close;

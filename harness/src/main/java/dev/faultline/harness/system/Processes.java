@@ -1,13 +1,19 @@
 package dev.faultline.harness.system;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.ProcessNamespaces;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the process of a system on a node. */
 public final class Processes {
+    /** Searches the application container first, if the node has one. */
+    private static final String FIND = """
+            if [ -d %3$s ] && ids=$(%1$s %2$s); then cd %3$s; else ids=$(%2$s); cd /proc; fi
+            for p in $ids; do cat $p/stat 2>/dev/null; done; true""";
+
     private Processes() {}
 
     /**
@@ -18,15 +24,7 @@ public final class Processes {
      *     process is gone
      */
     public static Optional<SystemUnderTest.Process> named(Node node, String program) {
-        // A process may exit between pidof and cat, so only a script that does not finish counts as a failure.
-        Shell.Result result = node.shell()
-                .script(
-                        "looking for the process",
-                        "for p in $(pidof " + program + "); do cat /proc/$p/stat 2>/dev/null; done; true");
-        return result.orThrow()
-                .lines()
-                .map(Processes::parse)
-                .flatMap(Optional::stream)
+        return find(node, "looking for the process", "pidof " + program)
                 .min(Comparator.comparingLong(SystemUnderTest.Process::startTicks)
                         .thenComparingLong(SystemUnderTest.Process::pid));
     }
@@ -39,15 +37,7 @@ public final class Processes {
      *     process is gone
      */
     public static Optional<SystemUnderTest.Process> oldest(Node node, String command) {
-        // The process may exit between pgrep and cat, which is not a failure.
-        Shell.Result result = node.shell()
-                .script(
-                        "looking for the process",
-                        "p=$(pgrep -o -f '^" + command + "') && cat /proc/$p/stat 2>/dev/null; true");
-        return result.orThrow()
-                .lines()
-                .map(Processes::parse)
-                .flatMap(Optional::stream)
+        return find(node, "looking for the process", "pgrep -o -f '^" + command + "'")
                 .findFirst();
     }
 
@@ -58,16 +48,19 @@ public final class Processes {
      *     children are gone
      */
     public static List<SystemUnderTest.Process> children(Node node, SystemUnderTest.Process parent) {
-        // A child may exit between pgrep and cat, which is not a failure.
-        Shell.Result result = node.shell()
-                .script(
-                        "looking for child processes",
-                        "for p in $(pgrep -P " + parent.pid() + "); do cat /proc/$p/stat 2>/dev/null; done; true");
-        return result.orThrow()
+        return find(node, "looking for child processes", "pgrep -P " + parent.pid())
+                .toList();
+    }
+
+    /** A process may exit between the search and cat, so only a script that does not finish counts as a failure. */
+    private static Stream<SystemUnderTest.Process> find(Node node, String step, String search) {
+        String script = FIND.formatted(ProcessNamespaces.INSIDE, search, ProcessNamespaces.PROC);
+        return node.shell()
+                .script(step, script)
+                .orThrow()
                 .lines()
                 .map(Processes::parse)
-                .flatMap(Optional::stream)
-                .toList();
+                .flatMap(Optional::stream);
     }
 
     static Optional<SystemUnderTest.Process> parse(String stat) {

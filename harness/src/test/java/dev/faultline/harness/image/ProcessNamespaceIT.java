@@ -21,6 +21,7 @@ import dev.faultline.harness.fault.process.Pause;
 import dev.faultline.harness.fault.process.Terminate;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.Action;
+import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
@@ -135,6 +136,26 @@ class ProcessNamespaceIT {
         assertThat(guests.checkFailure(node)).isPresent();
         guests.exec(node, Duration.ofSeconds(10), List.of("touch", "/tmp/well")).orThrow();
         assertThat(guests.checkFailure(node)).isEmpty();
+    }
+
+    @Test
+    void the_nodes_shell_finds_and_signals_the_images_processes_by_their_ids() {
+        start(running("sleep 600 & " + SERVER + " & wait"));
+        await(() -> field.system().ready(node) && Processes.named(node, "sleep").isPresent());
+        SystemUnderTest.Process main = field.system().process(node).orElseThrow();
+        SystemUnderTest.Process child = Processes.oldest(node, "sleep 600").orElseThrow();
+        assertThat(Processes.children(node, main)).hasSize(2).contains(child);
+        assertThat(node.shell().exec("ps", "-e", "-o", "comm=").out()).contains("server");
+
+        long own = node.shell().daemon("/dev/null", List.of("tail", "-f", "/dev/null"));
+        await(() -> Processes.named(node, "tail").isPresent());
+        node.shell().script("kill " + own).orThrow();
+        await(() -> Processes.named(node, "tail").isEmpty());
+
+        node.shell().exec("kill", "-KILL", Long.toString(child.pid())).orThrow();
+        await(() -> !Processes.children(node, main).contains(child));
+        node.shell().script("kill -9 $(pidof server)").orThrow();
+        await(() -> field.system().process(node).isEmpty());
     }
 
     private void assertPkillReachesTheNode() {

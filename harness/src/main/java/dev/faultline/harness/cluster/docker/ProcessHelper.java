@@ -20,8 +20,19 @@ final class ProcessHelper {
             cd /usr/local/sbin
             printf %s "$1" > faultline-inside
             sed "s,/proc/,$2,g" ../bin/faultline-guest > faultline-guest
-            chmod 755 faultline-inside faultline-guest
-            for name in kill pkill faultline-clock; do ln -sf faultline-inside $name; done
+            printf %s "$3" > sh.new
+            chmod 755 faultline-inside faultline-guest sh.new
+            mv sh.new sh
+            for name in kill pkill pgrep pidof ps faultline-clock; do ln -sf faultline-inside $name; done
+            """;
+
+    /** The shell's built-in {@code kill} would take the application's process IDs for the node's. */
+    private static final String SHELL = """
+            #!/bin/sh
+            case "$1 $2" in "-c "*kill*) ;; *) exec /bin/sh "$@" ;; esac
+            script=$2
+            shift 2
+            exec /bin/sh -c 'kill() { env kill "$@"; }; '"$script" "$@"
             """;
 
     private ProcessHelper() {}
@@ -41,7 +52,7 @@ final class ProcessHelper {
 
     static void installClient(Node node) {
         node.shell()
-                .exec("sh", "-ec", INSTALL, "installing the process tools", PROGRAM, ProcessNamespaces.PROC)
+                .exec("sh", "-ec", INSTALL, "installing the process tools", PROGRAM, ProcessNamespaces.PROC, SHELL)
                 .orThrow();
     }
 

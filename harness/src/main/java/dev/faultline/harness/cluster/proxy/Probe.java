@@ -140,7 +140,7 @@ final class Probe {
 
             @Override
             public void close() {
-                shell.exec("kill", Long.toString(pid));
+                shell.exec("/bin/kill", Long.toString(pid));
                 shell.exec("rm", "-f", log).orThrow();
             }
         };

@@ -104,10 +104,16 @@ sub attach {
 sub first_line { open my $file, '<', shift or return ''; return scalar <$file> }
 
 # A pattern that matches nothing in the application may mean a process that a fault started on the node.
-sub pkill_on_node { exec '/usr/bin/pkill', @ARGV if $0 =~ m{/pkill$} }
+sub retry_on_node { exec "/usr/bin/$1", @ARGV if $0 =~ m{/(pkill|pgrep|pidof|ps)$} }
 
-my @command = ($0 =~ m{/(p?kill|faultline-clock)$}, @ARGV);
-exec '/bin/kill', @ARGV if $0 =~ m{/kill$} && $ARGV[-1] ne '1';    # Other IDs are those of the node's own processes.
+# Both namespaces may have an ID. It means the node's process only if a command of the harness started that one.
+sub started_on_node {
+    local $/;
+    return first_line("/proc/$_[0]/environ") =~ /\bSSH_CONNECTION=/;
+}
+
+my @command = ($0 =~ m{/(p?kill|pgrep|pidof|ps|faultline-clock)$}, @ARGV);
+exec '/bin/kill', @ARGV if $0 =~ m{/kill$} && !grep { $_ eq '1' || /^\d+$/ && -e "$PROC/$_" && !started_on_node($_) } @ARGV;
 if ("@command" eq 'main') {
     my $below_init = first_line("$PROC/1/comm") =~ /^(docker|podman)-init$/;
     print "$PROC/", $below_init && first_line("$PROC/1/task/1/children") =~ /(\d+)/ ? $1 : 1, "\n";
@@ -116,7 +122,7 @@ if ("@command" eq 'main') {
 socket my $socket, $AF_UNIX, $SOCK_SEQPACKET, 0 or die "socket: $!\n";
 serve($socket) if "@command" eq 'serve';
 unless (connect $socket, $ADDRESS) {
-    pkill_on_node();
+    retry_on_node();
     warn "the application container has exited, or its helper was killed\n";
     exit 4;
 }
@@ -124,5 +130,5 @@ transfer($SENDMSG, $socket, "@command" eq 'attach' ? 'true' : join("\0", @comman
 # The helper ends with process 1, so a fatal signal may get no answer.
 my ($code, $proc) = transfer($RECVMSG, $socket, "\0" x 8, -1) or exit($command[0] =~ /^p?kill$/ ? 0 : 4);
 attach($proc) if "@command" eq 'attach';
-pkill_on_node() if $code == 1;
+retry_on_node() if $code == 1;
 exit $code;

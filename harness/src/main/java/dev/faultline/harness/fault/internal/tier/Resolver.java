@@ -30,7 +30,7 @@ final class Resolver {
             setsid setpriv --reuid %3$d --regid %3$d --clear-groups dnsdist --supervised --disable-syslog -C conf \\
               > log 2>&1 < /dev/null &
             echo $! > pid
-            until ss -ltnH 'sport = :%2$d' | grep -q .; do kill -0 $! || { cat log >&2; exit 1; }; sleep 0.02; done
+            until ss -ltnH 'sport = :%2$d' | grep -q .; do command kill -0 $! || { cat log >&2; exit 1; }; sleep 0.02; done
             echo "$server"
             """.formatted(FOLDER, PORT, ProxiedNetwork.PROXY_USER);
 
@@ -81,7 +81,7 @@ final class Resolver {
         node.shell()
                 .script(
                         "stopping the DNS server",
-                        "[ -d %1$s ] || exit 0; %2$s; kill -9 $(cat %1$s/pid); rm -r %1$s"
+                        "[ -d %1$s ] || exit 0; %2$s; command kill -9 $(cat %1$s/pid); rm -r %1$s"
                                 .formatted(FOLDER, FORGET_FLOWS))
                 .orThrow();
     }

@@ -96,7 +96,7 @@ public final class RequestCounter implements Participant {
             clock.pause(WITHOUT_CLIENTS.toNanos());
         }
         attempt(() -> counters.forEach((node, pid) ->
-                node.shell().exec("kill", "-USR1", pid.toString()).orThrow()));
+                node.shell().exec("/bin/kill", "-USR1", pid.toString()).orThrow()));
     }
 
     private boolean isBalancer(Node node) {
@@ -109,7 +109,7 @@ public final class RequestCounter implements Participant {
     public void loadEnded(FaultsRecord faults, long origin) {
         List<RequestCount> counts = new ArrayList<>();
         attempt(() -> counters.forEach((node, pid) -> {
-            node.shell().exec("kill", pid.toString());
+            node.shell().exec("/bin/kill", pid.toString());
             awaitFile(node.shell(), pid, FILE);
             for (String line : lines(node, FILE + ".routes")) {
                 routes.add(RouteTraffic.parse(line, node.name(), replicaByAddress, origin));

@@ -84,7 +84,7 @@ public final class PacketCapture implements Participant {
         long pid = Objects.requireNonNull(recorders.get(node));
         String note;
         try {
-            shell.exec("kill", Long.toString(pid));
+            shell.exec("/bin/kill", Long.toString(pid));
             Await.until(clock, PATIENCE, PACE, () -> !runs(shell, pid));
             note = log(shell);
             if (exists(shell, FILE)) {
