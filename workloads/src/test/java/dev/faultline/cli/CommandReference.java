@@ -45,6 +45,18 @@ final class CommandReference {
 
     /** Options whose values another page explains, by command. This page gives their first sentence and a link. */
     private static final Map<String, String> VALUES_IN = Map.of(
+            "run --faults",
+            "../faults/kinds.md#choose-faults-and-shapes",
+            "run --expect",
+            "../results/verdicts.md#exit-codes",
+            "run --objective",
+            "../results/metrics.md#objectives",
+            "run --tolerance",
+            "../results/metrics.md#comparing-with-a-baseline",
+            "run --search",
+            "../finding-bugs/hunt.md#guided-search",
+            "run --targets",
+            "../faults/kinds.md#choose-the-target-nodes",
             "hunt --faults",
             "../finding-bugs/hunt.md#state-the-guarantees",
             "check --nil-reads",
@@ -167,7 +179,8 @@ final class CommandReference {
     }
 
     private static String item(String label, ArgSpec argument) {
-        String page = VALUES_IN.get(argument.command().name() + " " + label.split(" ", 2)[0]);
+        String command = argument.command().name().replace("compare", "run");
+        String page = VALUES_IN.get(command + " " + label.split(" ", 2)[0]);
         if (page != null) {
             return "- [`" + label + "`](" + page + "): " + summary(argument.description(), "Default.*");
         }

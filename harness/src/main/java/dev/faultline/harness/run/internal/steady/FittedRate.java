@@ -24,6 +24,7 @@ public final class FittedRate {
     /** Faults and recoveries need CPU time too, so the new rate is only this share of what was achieved. */
     private static final double HEADROOM = 0.6;
 
+    /** The rate is never lowered below this many operations a second. */
     private static final double RATE_MIN = 20;
 
     /** How long the first fault may wait for a rate that fits. */
