@@ -107,7 +107,7 @@ public final class LaneBuilder {
     }
 
     /** A view of all steps in which each event has room, however close the next one is. */
-    View inOrder(String caption) {
+    public View inOrder(String caption) {
         long from = steps.stream().mapToLong(step -> step.mark().from()).min().orElse(0);
         long to = steps.stream()
                 .map(Step::mark)

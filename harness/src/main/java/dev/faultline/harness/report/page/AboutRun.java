@@ -83,7 +83,8 @@ record AboutRun(RunData run) {
                 "Duration",
                 Figures.number(run.test().timeLimitSeconds()) + "\u00a0s of load requested, "
                         + (extendedTo == null ? "" : "extended to " + Figures.duration(extendedTo) + ", ")
-                        + Figures.duration(run.end()) + " in total",
+                        + Figures.duration(extendedTo == null ? run.end() : Math.max(run.end(), extendedTo))
+                        + " in total",
                 "");
         String waits = run.load().waits().stream()
                 .map(wait -> Figures.duration(wait.nanos()) + " for " + awaited(wait))

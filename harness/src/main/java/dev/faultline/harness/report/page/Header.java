@@ -83,11 +83,14 @@ record Header(RunData run) {
     private void figures(Html html) {
         FaultsRecord.Recovery recovery = run.faults().recovery();
         boolean stuck = recovery != null && recovery.recoveredAt() == null;
+        boolean cannotStart = run.verdict().findings().stream()
+                .anyMatch(found -> found.checker().equals("restart"));
         html.open("div", "class", "figures");
         for (KeyMetric metric : KeyMetric.of(run.metrics(), run.faults(), run.verdict())) {
             // The measured part of an outage that never ended can be tiny.
             boolean understated =
                     stuck && metric.figure() == Figure.OUTAGE && metric.state() == KeyMetric.State.LOWER_BOUND;
+            understated |= cannotStart && (metric.figure() == Figure.OUTAGE || metric.figure() == Figure.AVAILABILITY);
             if ((metric.state() != KeyMetric.State.MISSING && !understated)
                     || (stuck && metric.figure() == Figure.RTO)) {
                 html.open("a", "href", "#metrics", "title", metric.note());

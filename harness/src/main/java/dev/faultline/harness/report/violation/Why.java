@@ -12,6 +12,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.ViolatingCalls;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
@@ -20,6 +21,7 @@ import dev.faultline.harness.store.VerdictRecord.Violation;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The content of the report's tab "Why" for a run with a violation: its pictures, and what the timeline marks. */
 public final class Why {
@@ -79,6 +82,7 @@ public final class Why {
         if (pictures.isEmpty()) {
             pictures.addAll(Pictures.of(scene, List.of(), verdict.sentence(), List.of()));
         }
+        addDiskStates();
         Optional.ofNullable(verdict.clue()).ifPresent(clue -> clues.add(new Line("Best clue", clue, false, -1)));
         Optional.ofNullable(verdict.logError())
                 .ifPresent(error -> clues.add(new Line("Commonest new error", error, false, -1)));
@@ -95,6 +99,28 @@ public final class Why {
                                                         verdict.story().stream().map(Prose::sentence))
                                                 .toList()),
                                 fold(Figures.count(others.size(), "more violation", "more violations"), others))));
+    }
+
+    /** What the last disk faults before the violation have left. Damage often shows one restart later, so one fault is too few. */
+    private void addDiskStates() {
+        List<Line> lines = new ArrayList<>();
+        for (FaultsRecord.Window fault : run.faults().faults()) {
+            Map<String, ?> measured =
+                    fault.proof() == null ? Map.of() : fault.proof().measurements();
+            String text = listed("The last file calls:", measured.get("calls"))
+                    + listed("Unsynced changes:", measured.get("files"));
+            if (!text.isEmpty()
+                    && fault.injectStart() <= pictures.get(0).views().get(0).to()) {
+                lines.add(new Line(fault.name() + ": " + run.names().in(fault.summary()), text.strip(), false, -1));
+            }
+        }
+        clues.addAll(0, lines.subList(Math.max(0, lines.size() - 2), lines.size()));
+    }
+
+    private static String listed(String heading, @Nullable Object measurement) {
+        return measurement instanceof List<?> items && !items.isEmpty()
+                ? items.stream().map(String::valueOf).collect(Collectors.joining("\n", heading + "\n", "\n"))
+                : "";
     }
 
     private void addCounterexample(RunScene scenes, Violation violation) {
@@ -117,6 +143,11 @@ public final class Why {
         int before = pictures.size();
         if (found.checker().equals("restart")) {
             attempt(() -> addFailedStarts(scene));
+        } else if (found.checker().equals("crash-image")) {
+            attempt(() -> CrashImagesRecord.read(folder()).stream()
+                    .flatMap(images -> images.failures().stream())
+                    .limit(PICTURES_OF_A_KIND_MAX)
+                    .forEach(failure -> pictures.add(CrashImagePicture.of(failure))));
         } else if (found.checker().equals(CheckRecord.FINDING)
                 && found.details().get("anomalies") instanceof Map<?, ?> violated) {
             Map<String, List<CheckRecord>> byName = run.observed().checks().stream()

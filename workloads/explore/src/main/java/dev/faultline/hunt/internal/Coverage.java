@@ -2,6 +2,7 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
@@ -28,6 +29,7 @@ public final class Coverage {
     private final List<RoundResult> listed = new ArrayList<>();
     private final Map<String, Long> symptoms = new LinkedHashMap<>();
     private final PairCoverage pairs;
+    private final CrashImageCoverage images = new CrashImageCoverage();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
     private boolean agedInVain;
     private boolean aged;
@@ -39,7 +41,7 @@ public final class Coverage {
     private int excused;
 
     public Coverage(Scope scope, Continuation continuation) {
-        this.pairs = new PairCoverage(scope.reach().realTime() ? scope.reach().traps() : List.of(), continuation);
+        this.pairs = new PairCoverage(scope.reach(), continuation);
         this.scope = scope;
         scope.checks().forEach(check -> workloads.put(check.name(), Tally.NONE));
         scope.faultWords().forEach(word -> faults.put(word, 0L));
@@ -67,13 +69,14 @@ public final class Coverage {
             seen.checks().forEach((name, state) -> checks.merge('"' + name + '"', state, CheckCoverage.BEST));
         }
         seen.sweep().ifPresent(sweep -> pairs.add(result, sweep, false));
+        images.add(result);
         excused += result.leftNodeDown() && !result.isConclusive() ? 1 : 0;
         aged |= seen.createdFilesUndisturbed();
         agedInVain |=
                 result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed();
         // The round that repeats a sweep's failed trial names the trap to blame, and has a short command.
         boolean repeats = suspicious != null
-                && suspicious.number() + 1 == result.number()
+                && suspicious.observed().sweep().isPresent()
                 && seen.sweep().filter(Swept::isConfirmation).isPresent();
         if (result.suspicious() && (suspicious == null || repeats)) {
             suspicious = result;
@@ -88,7 +91,7 @@ public final class Coverage {
         result.observed().sweep().ifPresent(sweep -> pairs.add(result, sweep, true));
     }
 
-    /** A violation that has not been run again yet. */
+    /** A violation, with the repetitions that the rounds themselves have made. */
     public Finding finding(RoundResult round, List<String> shown) {
         List<String> optional = Stream.concat(
                         scope.faults().stream()
@@ -99,7 +102,24 @@ public final class Coverage {
                                 .map(Scope.Reach::word))
                 .filter(round.faultsBehind(shown, scope)::contains)
                 .toList();
-        return new Finding(round, shown, optional, 0, false, null);
+        Optional<String> diagnosis = round.failedImages(shown).stream()
+                .map(CrashImagesRecord.Failure::diagnosis)
+                .findFirst();
+        if (diagnosis.isPresent()) {
+            return new Finding(round, shown, optional, 1, true, null, diagnosis.get());
+        }
+        Optional<TrapSearch> search = pairs.searchOf(round);
+        int attempt = search.map(one -> round.number() - one.origin.number()).orElse(0);
+        return new Finding(
+                round,
+                shown,
+                optional,
+                attempt > 0 ? attempt : search.map(TrapSearch::rounds).orElse(0),
+                attempt > 0,
+                null,
+                search.filter(one -> one.confirmation().equals(Optional.of(round)))
+                        .map(TrapSearch::cause)
+                        .orElse(null));
     }
 
     /** The state of the hunt so far; {@link HuntRecord} describes the parameters. */
@@ -115,6 +135,7 @@ public final class Coverage {
                 ? findings.size() + " findings: "
                         + findings.stream()
                                 .flatMap(one -> one.symptoms().stream())
+                                .distinct()
                                 .collect(Collectors.joining("; "))
                 : finding != null
                         ? "round " + finding.round().number() + ": "
@@ -137,7 +158,8 @@ public final class Coverage {
                 new LinkedHashMap<>(symptoms),
                 scope.reach().traps().isEmpty() || !scope.reach().realTime() ? null : pairs.points(),
                 List.copyOf(listed),
-                loadShare == null ? Map.of() : stages(seconds, loadShare * seconds));
+                loadShare == null ? Map.of() : stages(seconds, loadShare * seconds),
+                images.total().orElse(null));
     }
 
     /** Only one round is under load at a time, so these parts add up to the whole time. */
@@ -146,7 +168,10 @@ public final class Coverage {
         pairs.millis().forEach((stage, millis) -> stages.put("sweeps: " + stage, millis / 1e3));
         double swept = stages.values().stream().mapToDouble(Double::doubleValue).sum();
         stages.put("other load", Math.max(0, loadSeconds - swept));
-        stages.put("starting, ending and checking rounds", Math.max(0, seconds - Math.max(loadSeconds, swept)));
+        images.total().ifPresent(total -> stages.put("crash images", total.seconds()));
+        stages.put(
+                "starting, ending and checking rounds",
+                Math.max(0, seconds - images.seconds() - Math.max(loadSeconds, swept)));
         return stages;
     }
 
@@ -165,7 +190,8 @@ public final class Coverage {
                         symptoms.isEmpty() ? "" : "new ",
                         counted(total.conclusive(), "conclusive round"),
                         String.format(Locale.ROOT, "%,d", total.rounds()),
-                        counted(total.ok(), "successful operation"),
+                        counted(total.ok(), "successful operation")
+                                + (images.checked() == 0 ? "" : ", " + counted(images.checked(), "crash image")),
                         counted(faultsProved(), "proved fault"));
     }
 
@@ -178,6 +204,9 @@ public final class Coverage {
         if (suspicious != null) {
             return Optional.of(
                     "round " + suspicious.number() + " may have had an outage or lost data: " + suspicious.reason());
+        }
+        if (images.doubt().isPresent()) {
+            return images.doubt();
         }
         if (2 * total.conclusive() <= total.rounds() - excused) {
             return Optional.of("only " + total.conclusive() + " of " + total.rounds() + " rounds were conclusive");
@@ -200,7 +229,7 @@ public final class Coverage {
             return Optional.of(
                     "no trial at a crash point was conclusive; the nodes may not write to their data directory");
         }
-        return !faults.isEmpty() && faultsProved() == 0
+        return !faults.isEmpty() && faultsProved() + images.checked() == 0
                 ? Optional.of("no fault was proved to take effect in a round with a definite verdict")
                 : pairs.doubt();
     }
@@ -227,6 +256,7 @@ public final class Coverage {
                     "old states: no node created a file under load before the first fault, so the system probably took no snapshot;"
                             + " list a variable for its snapshot interval in x-faultline.guarantees.variables");
         }
+        lines.addAll(images.leftOut());
         lines.addAll(pairs.leftOut());
         lines.addAll(scope.leftOut());
         return lines;

@@ -38,7 +38,7 @@ record FaultMix(
         FaultMix mix = switch (style) {
             case NO_FAULTS -> new FaultMix(List.of(), targets, Duration.ZERO, Duration.ZERO, 1, ROUND);
             case CRASHES -> crashes(own, turn, scope, dice);
-            case CRASH_POINTS, TRIGGERS, AGED -> provoking(own, scope, dice);
+            case CRASH_IMAGES, CRASH_POINTS, TRIGGERS, AGED -> provoking(own, scope, dice);
             case FAILOVER -> failover(own, turn, targets, lessons.failoverHold(), dice);
             case MAINTENANCE -> maintenance(own, scope, dice);
             case MIX ->

@@ -8,29 +8,48 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
-/** The violations of a hunt by symptom, each with the round that shows it best. Not thread-safe. */
+/** The violations of a hunt by symptom and confirmed trap, each with the round that shows it best. Not thread-safe. */
 public final class Findings {
-    /** A round with fewer other symptoms is easier to read, and a shorter one is quicker to run. A whole sweep is neither. */
-    private static final Comparator<Violation> BETTER = Comparator.comparing((Violation one) ->
-                    one.test().settings().get(Setting.TRAP).stream().anyMatch(ProvokedTrap::isEverywhere))
-            .thenComparingInt(one -> one.round().symptoms().size())
+    /** A round with fewer other symptoms is easier to read, and a shorter one is quicker to run.  */
+    private static final Comparator<Violation> BETTER = Comparator.comparingInt(
+                    (Violation one) -> one.round().symptoms().size())
             .thenComparing(one -> one.test().shape().timeLimit())
             .thenComparingInt(one -> one.test().command().length());
 
     private final List<String> known;
-    private final Map<String, Violation> examples = new LinkedHashMap<>();
+    private final Map<String, List<Violation>> candidates = new LinkedHashMap<>();
 
     /**
      * An invalid round, and what repeats it.
      *
      * @param variables those that the hunt has set for the Compose file
      */
-    public record Violation(RoundResult round, Test test, Map<String, String> variables) {}
+    public record Violation(RoundResult round, Test test, Map<String, String> variables) {
+        /** Its provoked traps without their nodes and occurrences; empty if it has none. */
+        private Set<String> traps() {
+            List<String> texts = test.settings().get(Setting.TRAP);
+            return !ProvokedTrap.areIn(texts)
+                    ? Set.of()
+                    : texts.stream()
+                            .map(text -> ProvokedTrap.parse(text)
+                                    .map(trap -> trap.effect().word() + " "
+                                            + trap.call().point())
+                                    .orElse(text))
+                            .collect(Collectors.toSet());
+        }
+    }
 
     /** @param known texts of which a symptom must contain one to be known */
     public Findings(List<String> known) {
         this.known = List.copyOf(known);
+    }
+
+    boolean hasKnown() {
+        return !known.isEmpty();
     }
 
     /** Whether the user has listed this symptom. */
@@ -44,28 +63,40 @@ public final class Findings {
                 && (round.symptoms().isEmpty() || !round.symptoms().stream().allMatch(this::isKnown));
     }
 
-    /** Whether {@link #add} would make this round the example of a symptom. */
+    /** Whether {@link #add} could make this round the example of a symptom. */
     boolean improves(Violation found) {
         return found.round().symptoms().stream().anyMatch(symptom -> improves(symptom, found));
     }
 
     private boolean improves(String symptom, Violation found) {
-        Violation best = examples.get(symptom);
-        return !isKnown(symptom) && (best == null || BETTER.compare(found, best) < 0);
+        return !isKnown(symptom)
+                && (!found.traps().isEmpty()
+                        || candidates.getOrDefault(symptom, List.of()).stream()
+                                .allMatch(best -> best.traps().isEmpty() && BETTER.compare(found, best) < 0));
     }
 
-    void add(Violation found) {
-        found.round().symptoms().stream()
-                .filter(symptom -> improves(symptom, found))
-                .toList()
-                .forEach(symptom -> examples.put(symptom, found));
+    /** @param latestSweep its round; a repetition of its trials replaces it, and the repetitions with more traps */
+    void add(Violation found, int latestSweep) {
+        for (String symptom : found.round().symptoms()) {
+            if (improves(symptom, found)) {
+                List<Violation> all = candidates.computeIfAbsent(symptom, any -> new ArrayList<>());
+                all.removeIf(
+                        earlier -> earlier.traps().isEmpty() || earlier.round().number() >= latestSweep);
+                all.add(found);
+            }
+        }
     }
 
     /** Each example once, in the order of discovery, with the symptoms for which it stands. */
     public Map<Violation, List<String>> examples() {
         Map<Violation, List<String>> grouped = new LinkedHashMap<>();
-        examples.forEach((symptom, found) ->
-                grouped.computeIfAbsent(found, any -> new ArrayList<>()).add(symptom));
+        candidates.forEach((symptom, all) -> {
+            Map<Set<String>, Violation> byTraps = new LinkedHashMap<>();
+            all.forEach(found -> byTraps.merge(found.traps(), found, BinaryOperator.minBy(BETTER)));
+            byTraps.values()
+                    .forEach(found -> grouped.computeIfAbsent(found, any -> new ArrayList<>())
+                            .add(symptom));
+        });
         return grouped;
     }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.client.ReadGuarantee;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
@@ -15,6 +14,7 @@ import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.resolve.Allowed;
+import dev.faultline.harness.run.internal.resolve.CrashImageOptions;
 import dev.faultline.harness.run.internal.resolve.TimingOptions;
 import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * What the user says that a system guarantees, as written on the command line or in a Compose file. An empty list
  * stands for the default.
  *
- * @param workloads by default, those whose guarantees the system itself states
+ * @param workloads by default, those whose guarantees the system itself states, or that its HTTP client declares
  * @param options each applies to the workloads that accept it
  * @param faults may contain {@code default}, which stands for kills, pauses, network faults and maintenance actions
  * @param nodes null lets the hunt choose
@@ -80,6 +80,13 @@ public record Guarantees(
             "disk:full",
             List.of(TrapEffect.FULL));
 
+    /** The crash images that these faults allow. A torn write outlives earlier unsynced ones, so it is a reordering too. */
+    private static final Map<String, List<String>> IMAGES_OF = Map.of(
+            "disk", List.of("lose", "torn", "reorder"),
+            "disk:lose", List.of("lose"),
+            "disk:torn", List.of("lose", "torn", "reorder"),
+            "disk:reorder", List.of("lose", "reorder"));
+
     /** A lock-step program does not say which operations it knows, and may crash on the others. */
     private static final List<String> BASIC_WORKLOADS = List.of("register", "set");
 
@@ -101,7 +108,8 @@ public record Guarantees(
         TestBuilder trial = trial(system, checks.get(0), sizes.get(0), provider).targets(aims);
         trial.build(new Seed(0));
         List<AllowedFault> allowed = faults(system, trial, leftOut);
-        Scope.Reach reach = reach(system, trial, provider, leftOut);
+        Scope.Reach reach =
+                reach(system, trial, provider, imageShapes(system, checks, sizes.get(0), provider, leftOut), leftOut);
         Scope scope = new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
         for (AllowedFault fault : allowed) {
             if (reach.realTime()
@@ -115,12 +123,41 @@ public record Guarantees(
         return scope;
     }
 
+    private List<String> imageShapes(
+            SystemUnderTest system, List<Check> checks, int size, ProviderSource provider, List<String> leftOut) {
+        List<String> shapes = faults.stream()
+                .flatMap(word -> IMAGES_OF.getOrDefault(word, List.of()).stream())
+                .distinct()
+                .toList();
+        if (shapes.isEmpty() || size > 1 || provider.hasCapability(Capability.VIRTUAL_TIME)) {
+            return List.of();
+        }
+        Map<String, String> needs = new LinkedHashMap<>();
+        checks.forEach(check -> CrashImageOptions.missing(system, check.workload(), size, provider::hasCapability)
+                .ifPresent(need -> needs.put(check.name(), need)));
+        needs.values().stream()
+                .findFirst()
+                .ifPresent(need ->
+                        leftOut.add("crash images with " + String.join(", ", needs.keySet()) + ": they need " + need));
+        if (needs.size() == checks.size()) {
+            return List.of();
+        }
+        Stream<String> strict = Stream.of(TrapEffect.LOSE_STRICT.word()).filter(word -> faults.contains(TRAP + word));
+        return Stream.concat(shapes.stream(), strict).toList();
+    }
+
     private Scope.Reach reach(
-            SystemUnderTest system, TestBuilder trial, ProviderSource provider, List<String> leftOut) {
+            SystemUnderTest system,
+            TestBuilder trial,
+            ProviderSource provider,
+            List<String> imageShapes,
+            List<String> leftOut) {
         Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), Scope.Reach::word);
         Set<TrapEffect> effects = EnumSet.noneOf(TrapEffect.class);
         for (String word : faults.isEmpty() ? List.of(DEFAULT) : faults) {
-            effects.addAll(TRAPS_OF.getOrDefault(word, List.of()));
+            TRAPS_OF.getOrDefault(word, List.of()).stream()
+                    .filter(effect -> !imageShapes.contains(effect.word()))
+                    .forEach(effects::add);
             if (word.startsWith(TRAP) && !word.equals(FIRST_START)) {
                 if (!named.containsKey(word)) {
                     throw Words.unknown(
@@ -153,7 +190,11 @@ public record Guarantees(
             }
         });
         return new Scope.Reach(
-                !provider.hasCapability(Capability.VIRTUAL_TIME), List.copyOf(effects), firstStart, variables);
+                !provider.hasCapability(Capability.VIRTUAL_TIME),
+                List.copyOf(effects),
+                imageShapes,
+                firstStart,
+                variables);
     }
 
     private static Optional<String> obstacleToTraps(
@@ -197,20 +238,11 @@ public record Guarantees(
 
     private static boolean isClaimed(SystemUnderTest system, Check check) {
         Options resolved = Allowed.options(check.options(), system, check.workload());
+        boolean declared = system instanceof TakesOperations clients
+                && !clients.declaredOperations(check.name()).isEmpty();
         boolean assumed = !(system instanceof LockStep) || BASIC_WORKLOADS.contains(check.name());
         return !check.workload().isHuntedOnlyByName(system)
-                && (check.isNamed()
-                        || isDeclared(system, check, resolved)
-                        || (assumed && check.workload().isGuaranteedBy(system, resolved)));
-    }
-
-    /** If reads may be stale, a declaration implies only {@code set}, which waits for late data. */
-    private static boolean isDeclared(SystemUnderTest system, Check check, Options resolved) {
-        boolean stale = system instanceof ReadGuarantee.Stated stated
-                && stated.readGuarantee(resolved) == ReadGuarantee.MAY_BE_STALE;
-        return system instanceof TakesOperations clients
-                && !clients.declaredOperations(check.name()).isEmpty()
-                && (!stale || check.name().equals("set"));
+                && (check.isNamed() || declared || (assumed && check.workload().isGuaranteedBy(system, resolved)));
     }
 
     /** The options that the system or this workload declares, if it allows their values. */

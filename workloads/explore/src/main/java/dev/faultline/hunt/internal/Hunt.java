@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -70,11 +71,12 @@ public final class Hunt {
     private int keptInconclusive;
     private int keptSuspicious;
     private boolean stopped;
-    private Consumer<String> sweepProgress = line -> {};
+    private BiConsumer<String, String> sweepProgress = (step, line) -> {};
     private boolean found;
     private @Nullable RoundResult stoppedSweep;
     private boolean hasNew;
     private boolean sweeping;
+    private int latestSweep;
 
     /**
      * When a hunt ends, and how its rounds share the machine.
@@ -95,7 +97,6 @@ public final class Hunt {
         @Nullable
         RoundResult result;
 
-        Optional<SweepRecord> sweep = Optional.empty();
         boolean cutShort;
         boolean finished;
 
@@ -116,6 +117,9 @@ public final class Hunt {
         this.findings = findings;
         this.scope = scope;
         this.planner = new Planner(scope, tests, seed, limits.budget(), this::keeps);
+        if (limits.keepGoing() || findings.hasKnown()) {
+            planner.images.keepGoing();
+        }
         this.limits = limits;
         this.clock = clock;
         this.turns = new LoadTurns(clock);
@@ -127,8 +131,8 @@ public final class Hunt {
         planner.sweeps.continueAfter(covered);
     }
 
-    /** Sets the receiver of a line a minute during a sweep. Call it before {@link #run}. */
-    public void onSweepProgress(Consumer<String> lines) {
+    /** Sets the receiver of the step and the progress of long rounds. Call it before {@link #run}. */
+    public void onSweepProgress(BiConsumer<String, String> lines) {
         sweepProgress = lines;
     }
 
@@ -191,7 +195,7 @@ public final class Hunt {
 
     private synchronized Test register(Round round) {
         planned++;
-        sweeping = round.style() == Style.CRASH_POINTS;
+        sweeping = round.style().hasOwnBudget();
         if (limits.realTime() && !sweeping) {
             long load = round.test().shape().timeLimit().toNanos();
             loadEndsAt = Math.max(clock.nanos(), loadEndsAt) + load;
@@ -244,14 +248,9 @@ public final class Hunt {
             RoundResult result = requireNonNull(next.result);
             if (!found && (!next.cutShort || result.violated())) {
                 if (next.round.style() == Style.CRASH_POINTS) {
-                    planner.sweeps.learn(
-                            next.sweep,
-                            result,
-                            result.symptoms().stream()
-                                    .filter(symptom -> !findings.isKnown(symptom))
-                                    .toList());
-                    sweeping = false;
+                    planner.sweeps.learn(result, findings.isNew(result));
                 }
+                sweeping &= !next.round.style().hasOwnBudget();
                 report(result, next.round);
             } else if (!result.violated() && result.observed().sweep().isPresent()) {
                 stoppedSweep = result;
@@ -261,8 +260,11 @@ public final class Hunt {
     }
 
     private void report(RoundResult result, Round round) {
+        if (result.observed().sweep().filter(sweep -> !sweep.isConfirmation()).isPresent()) {
+            latestSweep = result.number();
+        }
         if (result.violated() && result.run() != null) {
-            findings.add(new Findings.Violation(result, round.test(), round.variables()));
+            findings.add(new Findings.Violation(result, round.test(), round.variables()), latestSweep);
         }
         listener.accept(result);
         unlearned.add(result);
@@ -325,7 +327,7 @@ public final class Hunt {
             Entry entry = entry(test);
             turns.end(entry.round.number());
             try {
-                entry.sweep = limits.realTime() ? SweepRecord.read(folder) : Optional.empty();
+
                 checked(entry, RoundResult.of(entry.round, outcome, folder, scope), outcome);
                 ResultRecorder.images(folder).forEach(images::putIfAbsent);
             } finally {

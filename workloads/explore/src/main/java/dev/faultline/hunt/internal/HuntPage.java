@@ -13,6 +13,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.ShrinkOrigin;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Row;
 import dev.faultline.hunt.internal.HuntRecord.Shrunk;
@@ -117,6 +118,8 @@ public record HuntPage(Path folder) {
         PlainPage.link(html, "All runs", "../../index.html").close();
         hunt.findings().forEach(finding -> finding(html, finding, hunt, finished));
         shrunk(html, stall);
+        crashImages(html, hunt);
+        crashPoints(html, hunt);
         command(section(html, "Repeat the hunt"), hunt.command());
         html.close();
         paragraphs(html, "Known symptoms", HuntText.known(hunt));
@@ -126,7 +129,6 @@ public record HuntPage(Path folder) {
         hunt.notCovered().forEach(line -> html.leaf("li", line));
         html.close().close();
         time(html, hunt);
-        crashPoints(html, hunt);
         PlainPage.table(section(html, "Rounds"), true, "round", "result and command", "#seconds", "#ok");
         hunt.rounds().forEach(round -> round(html, round));
         html.close().close().close();
@@ -140,15 +142,32 @@ public record HuntPage(Path folder) {
         }
     }
 
-    private static void crashPoints(Html html, HuntRecord hunt) {
+    private static void crashImages(Html html, HuntRecord hunt) {
+        if (hunt.crashImages() == null) {
+            return;
+        }
+        section(html, "Crash images").leaf("p", HuntText.images(hunt).orElseThrow() + ".");
+        PlainPage.table(html, true, "call, file and shape", "#possible", "#passed", "#failed");
+        for (CrashImagesRecord.Coverage row : hunt.crashImages().table()) {
+            number(row(html, "call", row.call() + " " + row.file() + " · " + row.shape()), "possible", row.possible());
+            number(number(html, "passed", row.passed()), "failed", row.failed()).close();
+        }
+        html.close().close().close();
+    }
+
+    private void crashPoints(Html html, HuntRecord hunt) {
         HuntRecord.Points points = hunt.crashPoints();
         if (points == null || points.table().isEmpty()) {
             return;
         }
         section(html, "Crash points")
-                .leaf("p", HuntText.points(hunt).orElseThrow() + ". An empty cell does not apply.");
+                .leaf(
+                        "p",
+                        HuntText.points(hunt).orElseThrow()
+                                + ". That counts each call once, and only on files with data. An empty cell does not apply.");
         html.open("ul", "class", "pair-states");
-        points.states().stream()
+        points.table().stream()
+                .flatMap(row -> row.effects().values().stream())
                 .distinct()
                 .sorted()
                 .forEach(state ->
@@ -161,11 +180,11 @@ public record HuntPage(Path folder) {
                 .toList();
         points.table().stream()
                 .collect(Collectors.groupingBy(Row::provocation, LinkedHashMap::new, Collectors.toList()))
-                .forEach((provocation, rows) -> pairs(html, provocation, effects, rows));
+                .forEach((provocation, rows) -> pairs(html, hunt, provocation, effects, rows));
         html.close();
     }
 
-    private static void pairs(Html html, String provocation, List<String> effects, List<Row> rows) {
+    private void pairs(Html html, HuntRecord hunt, String provocation, List<String> effects, List<Row> rows) {
         html.open("table", "class", "pairs")
                 .open("thead")
                 .open("tr")
@@ -176,7 +195,17 @@ public record HuntPage(Path folder) {
             html.open("tr").leaf("th", row.call() + " " + row.file(), "scope", "row");
             for (String effect : effects) {
                 html.open("td");
-                Optional.ofNullable(row.effects().get(effect)).ifPresent(state -> sign(html, state));
+                Optional<String> report = hunt.rounds().stream()
+                        .filter(round -> round.number() == row.confirmedIn().getOrDefault(effect, 0))
+                        .findFirst()
+                        .flatMap(round -> report(round.run()));
+                PairState state = row.effects().get(effect);
+                if (state != null && report.isPresent()) {
+                    PlainPage.link(html.open("b", "class", "bad", "title", state.meaning), state.sign, report.get())
+                            .close();
+                } else if (state != null) {
+                    sign(html, state);
+                }
                 html.close();
             }
             html.close();
@@ -188,7 +217,7 @@ public record HuntPage(Path folder) {
         String color = switch (state) {
             case PASSED -> "good";
             case VIOLATION, DAMAGE -> "bad";
-            case REFUSED, INCONCLUSIVE, NO_DATA -> "unsure";
+            case SUSPECT, REFUSED, INCONCLUSIVE, NO_DATA -> "unsure";
             default -> "q";
         };
         return html.leaf("b", state.sign, "class", color, "role", "img", "title", state.meaning);
@@ -218,6 +247,8 @@ public record HuntPage(Path folder) {
                 .filter(pictures -> !pictures.isEmpty());
         html.open("section", "class", "card finding")
                 .leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
+        Optional.ofNullable(finding.cause())
+                .ifPresent(cause -> html.leaf("p", "Cause: " + cause + ".", "class", "strong"));
         html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
         link(html, "Report of round " + round.number(), round.run())
                 .text(": " + String.join("; ", HuntText.notes(finding)) + ".")
@@ -286,11 +317,14 @@ public record HuntPage(Path folder) {
     }
 
     private Html link(Html html, String text, @Nullable String run) {
-        Path report = run == null ? null : new RunFolder(Path.of(run)).report().toAbsolutePath();
-        return report == null || !Files.exists(report)
-                ? html.text(text)
-                : PlainPage.link(
-                        html, text, folder.toAbsolutePath().relativize(report).toString());
+        return report(run).map(path -> PlainPage.link(html, text, path)).orElseGet(() -> html.text(text));
+    }
+
+    private Optional<String> report(@Nullable String run) {
+        return Optional.ofNullable(run)
+                .map(path -> new RunFolder(Path.of(path)).report().toAbsolutePath())
+                .filter(Files::exists)
+                .map(report -> folder.toAbsolutePath().relativize(report).toString());
     }
 
     private static Html section(Html html, String heading) {

@@ -2,6 +2,8 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.store.HasVerdict;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param faultsProved by allowed kind of fault, how many were proved in conclusive rounds
  * @param notCovered what the hunt says nothing about, one line each
  * @param finding the first of the findings
- * @param findings one for each new symptom, or for several that one round shows
+ * @param findings one for each new symptom and confirmed trap, or for several that one round shows
  * @param symptoms in how many rounds each occurred, whether new or known
  * @param crashPoints null if the hunt may set no traps
  * @param rounds the first rounds, and later ones that were not valid, up to a limit
  * @param stageSeconds where the time went; empty in simulation
+ * @param crashImages null if the hunt has checked none
  */
 public record HuntRecord(
         String system,
@@ -39,7 +42,8 @@ public record HuntRecord(
         Map<String, Long> symptoms,
         @Nullable Points crashPoints,
         List<RoundResult> rounds,
-        Map<String, Double> stageSeconds)
+        Map<String, Double> stageSeconds,
+        @Nullable Images crashImages)
         implements HasVerdict {
     public HuntRecord {
         stageSeconds = stageSeconds == null ? Map.of() : stageSeconds;
@@ -64,8 +68,12 @@ public record HuntRecord(
                 symptoms,
                 crashPoints,
                 rounds,
-                stageSeconds);
+                stageSeconds,
+                crashImages);
     }
+
+    /** The sums of the rounds' {@linkplain CrashImagesRecord records}. */
+    public record Images(int checked, int secondStarts, double seconds, List<CrashImagesRecord.Coverage> table) {}
 
     /**
      * @param seen each kind of call with its file, under any provocation
@@ -76,16 +84,35 @@ public record HuntRecord(
             table = table == null ? List.of() : table;
         }
 
-        /** The state of every pair of a point and an effect. */
+        /** The state of every pair of a point and an effect. A call counts once however it was provoked, and only if its file holds data. */
         public List<PairState> states() {
-            return table.stream()
-                    .flatMap(row -> row.effects().values().stream())
-                    .toList();
+            Map<List<String>, PairState> states = new LinkedHashMap<>();
+            table.stream()
+                    .filter(row -> !row.withoutData() || !row.confirmedIn().isEmpty())
+                    .forEach(row -> row.effects()
+                            .forEach((effect, state) ->
+                                    states.merge(List.of(effect, row.call(), row.file()), state, PairState::first)));
+            return List.copyOf(states.values());
         }
     }
 
-    /** A crash point, with the state of each allowed effect that applies to its call. */
-    public record Row(String call, String file, String provocation, Map<String, PairState> effects) {}
+    /**
+     * A crash point, with the state of each allowed effect that applies to its call.
+     *
+     * @param withoutData whether the file is only a marker, or is synced although nothing changes it
+     * @param confirmedIn by effect, the round that showed the pair to cause a failure
+     */
+    public record Row(
+            String call,
+            String file,
+            String provocation,
+            Map<String, PairState> effects,
+            boolean withoutData,
+            Map<String, Integer> confirmedIn) {
+        public Row {
+            confirmedIn = confirmedIn == null ? Map.of() : confirmedIn;
+        }
+    }
 
     /** The number of rounds, of conclusive rounds, and of the operations that succeeded in the latter. */
     public record Tally(long rounds, long conclusive, long ok) {
@@ -106,6 +133,7 @@ public record HuntRecord(
      * @param retries how often the round was run again
      * @param recurred whether the last of these runs showed the same violation
      * @param shrunk the smallest run with the same violation; null if there is none
+     * @param cause the confirmed traps, or the changes that its crash image kept and dropped; null if it is not known
      */
     public record Finding(
             RoundResult round,
@@ -113,7 +141,8 @@ public record HuntRecord(
             List<String> optionalFaults,
             int retries,
             boolean recurred,
-            @Nullable Shrunk shrunk) {
+            @Nullable Shrunk shrunk,
+            @Nullable String cause) {
         /** The shortest command that has shown it. */
         public String shortestCommand() {
             return shrunk == null ? round.command() : shrunk.command();

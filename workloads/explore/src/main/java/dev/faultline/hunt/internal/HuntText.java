@@ -68,6 +68,7 @@ public final class HuntText {
         List<String> lines = new ArrayList<>();
         lines.add("  time       " + time(hunt));
         Finding finding = hunt.finding();
+        images(hunt).ifPresent(text -> lines.add("  covered    " + text));
         points(hunt).ifPresent(text -> lines.add("  covered    " + text));
         known(hunt).forEach(text -> lines.add("  known      " + text));
         remarks(hunt).forEach(text -> lines.add("  note       " + text));
@@ -94,6 +95,16 @@ public final class HuntText {
         return hunt.rounds().stream()
                 .flatMap(round -> round.remarks().stream().map(remark -> "round " + round.number() + ": " + remark))
                 .toList();
+    }
+
+    static Optional<String> images(HuntRecord hunt) {
+        return Optional.ofNullable(hunt.crashImages())
+                .map(images -> String.format(
+                        Locale.ROOT,
+                        "%,d crash images were checked in %.0f s, %,d of them also after a further write, kill and start",
+                        images.checked(),
+                        images.seconds(),
+                        images.secondStarts()));
     }
 
     static Optional<String> points(HuntRecord hunt) {

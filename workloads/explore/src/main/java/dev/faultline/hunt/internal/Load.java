@@ -24,6 +24,9 @@ record Load(String workload, int nodes, int clients, double rate, int timeoutSec
     /** Each client of a client program is a process of its own. */
     private static final int PROGRAMS_MAX = 12;
 
+    /** Keys that are soon left alone are old data for the later crashes. */
+    private static final Map<String, String> STORAGE_OPTIONS = Map.of("ops-per-key", "40", "deletes", "yes");
+
     private record Level(int clients, int rate) {}
 
     /**
@@ -46,6 +49,24 @@ record Load(String workload, int nodes, int clients, double rate, int timeoutSec
         double stated = scope.system().usualRate().orElse(level.rate());
         double rate = Math.min(level.rate(), stated);
         return new Load(check.name(), nodes, clients, rate, dice.oneOf(List.of(2, 3, 5)), options);
+    }
+
+    /** A load for crash points and crash images, which adds, overwrites and deletes keys. A rate that the system states takes precedence. */
+    static Load ofStorage(Check check, Scope scope, int rate) {
+        int nodes = scope.nodeCounts().get(0);
+        int group = check.workload().group(nodes);
+        Map<String, String> options = new TreeMap<>(STORAGE_OPTIONS);
+        options.keySet().retainAll(check.workload().variations(scope.system()).keySet());
+        options.putAll(check.options());
+        int timeout = (int) Math.max(
+                3, scope.system().usualOpTimeout().orElse(Duration.ZERO).toSeconds());
+        return new Load(
+                check.name(),
+                nodes,
+                (4 * nodes + group - 1) / group * group,
+                Math.ceil(scope.system().usualRate().orElse(rate)),
+                timeout,
+                options);
     }
 
     /** The user's options, and a random value for each other option that the workload varies. */

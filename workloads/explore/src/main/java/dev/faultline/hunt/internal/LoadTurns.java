@@ -6,7 +6,7 @@ import dev.faultline.harness.system.TellsRole.Standing;
 import dev.faultline.harness.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Lets one round at a time put its cluster under load, in the order of the rounds. Meanwhile the previous round is
@@ -34,12 +34,12 @@ final class LoadTurns {
     }
 
     /** The receiver of a round's progress, which ends its turn at the time limit. */
-    Progress progress(int round, Consumer<String> ofSweep) {
+    Progress progress(int round, BiConsumer<String, String> ofSweep) {
         return new Progress() {
             @Override
             public void step(String name, String detail, long millis) {
-                if (name.equals(PointSweep.STEP)) {
-                    ofSweep.accept(detail);
+                if (name.equals(PointSweep.STEP) || name.equals("images")) {
+                    ofSweep.accept(name, detail);
                 }
             }
 

@@ -10,6 +10,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,10 +45,11 @@ public record Observed(
         Map<String, Long> lines,
         boolean createdFilesUndisturbed,
         Map<String, CheckCoverage> checks,
-        Optional<Swept> sweep) {
+        Optional<Swept> sweep,
+        Optional<CrashImagesRecord> images) {
     /** That of a round that crashed. */
     static final Observed NOTHING =
-            new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.empty());
+            new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.empty(), Optional.empty());
 
     /** Words without numbers or punctuation are the same in every run, and need no quoting in a regular expression. */
     private static final Pattern PHRASE = Pattern.compile("\\b[A-Za-z]{2,}(?: [A-Za-z]+){2,7}\\b");
@@ -61,7 +63,7 @@ public record Observed(
     /** A simulated hunt learns only about the checks. */
     static Observed inSimulation(RunFolder folder) {
         Map<String, CheckCoverage> checks = CheckCoverage.of(CheckRecord.read(folder));
-        return new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, checks, Optional.empty());
+        return new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, checks, Optional.empty(), Optional.empty());
     }
 
     static Observed in(RunFolder folder, FaultsRecord faults, VerdictRecord verdict) {
@@ -85,7 +87,8 @@ public record Observed(
                                 && one.firstMillis() > WARM_MILLIS
                                 && one.firstMillis() < firstFault),
                 CheckCoverage.of(CheckRecord.read(folder)),
-                Swept.in(folder, verdict));
+                Swept.in(folder, verdict),
+                CrashImagesRecord.read(folder));
     }
 
     /** What a trap was proved to do. One that found no write to tear was a plain power failure. */

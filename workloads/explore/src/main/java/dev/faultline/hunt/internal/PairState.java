@@ -7,6 +7,7 @@ import java.util.Locale;
 public enum PairState {
     VIOLATION("✕", "a violation followed", ""),
     DAMAGE("!", "the cluster did not serve its data again", ""),
+    SUSPECT("S", "its round failed, and no repetition showed which trap is to blame", "fix the finding, or hunt again"),
     REFUSED(
             "R",
             "the node did not serve again after the disk error, which is allowed",
@@ -29,6 +30,10 @@ public enum PairState {
         this.sign = sign;
         this.meaning = meaning;
         this.remedy = remedy;
+    }
+
+    PairState first(PairState other) {
+        return compareTo(other) <= 0 ? this : other;
     }
 
     /** Its name in {@code hunt.json}. */

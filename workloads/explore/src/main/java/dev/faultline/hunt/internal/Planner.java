@@ -67,6 +67,7 @@ final class Planner {
     private final Map<Pair, Integer> pairTurns = new HashMap<>();
     private final Map<String, GuidedSearch> searches = new HashMap<>();
     private final Set<String> used = new HashSet<>();
+    final CrashImageRounds images;
     final SweepRounds sweeps;
     private int planned;
     private boolean swept;
@@ -111,13 +112,14 @@ final class Planner {
         this.checks = scope.checks().stream()
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
+        this.images = new CrashImageRounds(scope, budget);
         this.sweeps = new SweepRounds(
                 scope,
                 checks.stream()
                         .filter(check -> DURABLE.contains(check.name()))
                         .findFirst()
                         .orElse(checks.get(0)),
-                budget);
+                images.laterBudget());
     }
 
     void learn(RoundResult result) {
@@ -135,19 +137,23 @@ final class Planner {
     Round next(Duration left) {
         planned++;
         boolean maySweep = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SWEEP;
-        Optional<SweepRounds.Plan> sweep = maySweep ? sweeps.next(tests.common(), left) : Optional.empty();
-        return sweep.map(this::sweep).orElseGet(() -> ordinary(left));
+        return images.next(tests.common(), left)
+                .map(plan -> ofStorage(Style.CRASH_IMAGES, plan))
+                .or(() -> maySweep
+                        ? sweeps.next(tests.common(), left).map(plan -> ofStorage(Style.CRASH_POINTS, plan))
+                        : Optional.empty())
+                .orElseGet(() -> ordinary(left));
     }
 
     /** All sweeps have the same variables, so that the points of one census apply to the others. */
-    private Round sweep(SweepRounds.Plan plan) {
+    private Round ofStorage(Style style, SweepRounds.Plan plan) {
         used.add(plan.check().name());
         swept = true;
         Map<String, String> variables =
                 variables(Style.CRASH_POINTS, seed.fork("sweeps").dice());
         Seed own = new Seed(seed.fork("round").fork(planned).dice().below(SEEDS));
         Test test = tests.of(plan.check().name(), plan.settings(), variables, own);
-        return new Round(planned, Style.CRASH_POINTS, test, RunWatch.NOBODY, variables, plan.earlier());
+        return new Round(planned, style, test, RunWatch.NOBODY, variables, plan.earlier());
     }
 
     private Round ordinary(Duration left) {
@@ -163,7 +169,7 @@ final class Planner {
         workloadTurns.merge(check.name(), stride(check), Double::sum);
         used.add(check.name());
         Style style = Stream.of(Style.values())
-                .filter(one -> one != Style.CRASH_POINTS && one.weight(scope) > 0)
+                .filter(one -> !one.hasOwnBudget() && one.weight(scope) > 0)
                 .min(Comparator.comparingDouble(one -> use(check, one)))
                 .orElseThrow();
         styleTurns.merge(style, 1, Integer::sum);

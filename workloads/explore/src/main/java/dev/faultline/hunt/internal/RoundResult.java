@@ -17,6 +17,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.RestartCounts;
 import dev.faultline.harness.store.internal.Symptoms;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.Planner.Round;
 import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.sweep.Outcome;
@@ -241,6 +242,14 @@ public record RoundResult(
 
     private static boolean lacksFinalReads(VerdictRecord.Found found) {
         return FINAL_READ_CHECKERS.contains(found.checker()) && found.kind() == VerdictKind.UNKNOWN;
+    }
+
+    /** The crash images that have one of these symptoms. */
+    public List<CrashImagesRecord.Failure> failedImages(List<String> shown) {
+        return observed.images().stream()
+                .flatMap(images -> images.failures().stream())
+                .filter(failure -> shown.stream().anyMatch(symptom -> symptom.endsWith(failure.key())))
+                .toList();
     }
 
     /** Whether the round's sweep ended with a node down, which by itself says nothing against the system. */

@@ -1,6 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReadsBack;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
@@ -13,11 +14,13 @@ import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,13 +60,19 @@ public record Scope(
      *
      * @param realTime false in simulation, where only the traps apply
      * @param traps the effects that it may inject at crash points
+     * @param imageShapes the shapes of its crash images; empty if it checks none
      * @param firstStart whether it may set traps in the first start
      * @param variables the values that it may give to variables of the Compose file
      */
     public record Reach(
-            boolean realTime, List<TrapEffect> traps, boolean firstStart, Map<String, List<String>> variables) {
+            boolean realTime,
+            List<TrapEffect> traps,
+            List<String> imageShapes,
+            boolean firstStart,
+            Map<String, List<String>> variables) {
         public Reach {
             traps = List.copyOf(traps);
+            imageShapes = List.copyOf(imageShapes);
             variables = Collections.unmodifiableMap(new TreeMap<>(variables));
         }
 
@@ -100,8 +109,29 @@ public record Scope(
 
     /** Whether a round may end with a restart of its nodes. A system that survives a power failure survives a kill too. */
     boolean mayRestartAll(int nodes) {
-        return (mayKillAny() || reach.traps().stream().anyMatch(TrapEffect::crashes))
+        return (mayKillAny()
+                        || !reach.imageShapes().isEmpty()
+                        || reach.traps().stream().anyMatch(TrapEffect::crashes))
                 && !hittable(nodes).isEmpty();
+    }
+
+    /** The faults that lead a node to its rarer file calls. */
+    List<String> restartsAndActions(Predicate<String> actions) {
+        return Stream.concat(
+                        Stream.of("kill").filter(any -> mayRestartAll(nodeCounts.get(0))),
+                        faults.stream()
+                                .filter(fault -> fault.maintenance()
+                                        && actions.test(fault.kind().name()))
+                                .map(AllowedFault::word))
+                .toList();
+    }
+
+    /** The workloads that can read their data back after each crash. Registers come first, because they overwrite and delete. */
+    List<Check> readableChecks() {
+        return checks.stream()
+                .filter(check -> check.workload() instanceof ReadsBack)
+                .sorted(Comparator.comparing(check -> !((ReadsBack) check.workload()).overwrites()))
+                .toList();
     }
 
     /** The nodes with data that this fault may hit whichever node leads, by its own target or else by those of the hunt. */

@@ -7,6 +7,9 @@ import java.util.Locale;
 
 /** How a round injects its faults. A hunt first tries the styles in this order. */
 enum Style {
+    /** A recorded load, and a start on each of its crash images. {@link CrashImageRounds} gives these a share of the time. */
+    CRASH_IMAGES(1),
+
     /** Many quick crashes under heavy load, often of all nodes: these find writes that were acknowledged too early. */
     CRASHES(3),
     /** A sweep of the crash points, or the repetition of its finding. {@link SweepRounds} gives these a share of the time. */
@@ -41,12 +44,18 @@ enum Style {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Whether such rounds get a share of the time instead of turns. No other round is planned while one runs. */
+    boolean hasOwnBudget() {
+        return this == CRASH_IMAGES || this == CRASH_POINTS;
+    }
+
     /** Its share of the rounds relative to other styles; 0 if the allowed faults do not make such a round. */
     int weight(Scope scope) {
         boolean oneNode = scope.nodeCounts().equals(List.of(1));
         int kinds = faults(scope).size();
         boolean realTime = scope.reach().realTime();
         return switch (this) {
+            case CRASH_IMAGES -> scope.reach().imageShapes().isEmpty() ? 0 : weight;
             case CRASH_POINTS -> !realTime || scope.reach().traps().isEmpty() || !mayHitAny(scope) ? 0 : weight;
             case TRIGGERS ->
                 mayHitAny(scope)
@@ -78,7 +87,7 @@ enum Style {
         ProcessEffect effect = fault.kind().processEffect();
         return switch (this) {
             case CRASHES -> !fault.maintenance() && (effect == ProcessEffect.KILLED || effect == ProcessEffect.MAY_END);
-            case CRASH_POINTS, TRIGGERS -> fault.maintenance() || effect == ProcessEffect.KILLED;
+            case CRASH_IMAGES, CRASH_POINTS, TRIGGERS -> fault.maintenance() || effect == ProcessEffect.KILLED;
             case AGED ->
                 fault.maintenance()
                         || effect == ProcessEffect.KILLED

@@ -12,24 +12,18 @@ import dev.faultline.harness.store.internal.SweepRecord.Outcome;
 import dev.faultline.harness.store.internal.SweepRecord.Pair;
 import dev.faultline.harness.store.internal.SweepRecord.Point;
 import dev.faultline.harness.store.internal.SweepRecord.Trial;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
 import dev.faultline.hunt.internal.Scope.Check;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Plans the sweeps of a hunt, and the short rounds that repeat their findings on a new cluster. Each of these rounds must be
@@ -51,9 +45,6 @@ final class SweepRounds {
     private static final Duration TO_CONFIRM = Duration.ofSeconds(30);
     private static final int FRUITLESS_MAX = 2;
 
-    /** Keys that are soon left alone are old data for the later trials. */
-    private static final Map<String, String> VARIATIONS = Map.of("ops-per-key", "40", "deletes", "yes");
-
     /** One of these comes second, because only they see half of a transaction. */
     private static final List<String> TRANSACTIONS = List.of("append", "bank");
 
@@ -62,9 +53,7 @@ final class SweepRounds {
     private final Set<Pair> passed = new HashSet<>();
     private final List<Trial> trials = new ArrayList<>();
     private List<Point> points = List.of();
-    private List<String> suspects = List.of();
-    private List<Trial> failed = List.of();
-    private boolean gaveUp;
+    private Optional<TrapSearch> search = Optional.empty();
     private boolean patient;
     private final Set<String> symptoms = new HashSet<>();
     private int fruitless;
@@ -77,11 +66,7 @@ final class SweepRounds {
     /** @param fallback the workload if none can read back after each trial */
     SweepRounds(Scope scope, Check fallback, Duration budget) {
         this.scope = scope;
-        // Registers come first: they overwrite and delete, and their reads stay small.
-        List<Check> readable = scope.checks().stream()
-                .filter(check -> check.workload() instanceof ReadsBack)
-                .sorted(Comparator.comparing(check -> !((ReadsBack) check.workload()).overwrites()))
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Check> readable = new ArrayList<>(scope.readableChecks());
         scope.checks().stream()
                 .filter(check -> TRANSACTIONS.contains(check.name()) && !readable.isEmpty())
                 .findFirst()
@@ -108,21 +93,24 @@ final class SweepRounds {
         passed.addAll(covered);
     }
 
-    /** Whether the next round repeats the trial that ended the last sweep. */
+    /** Whether the next round repeats trials of the last sweep. */
     boolean mustConfirm() {
-        return !suspects.isEmpty();
+        return search.isPresent();
     }
 
     /** Returns empty if the sweeps are over. */
     Optional<Plan> next(TestSettings common, Duration budgetLeft) {
         if (mustConfirm()) {
+            List<String> suspects = search.orElseThrow().next();
             List<String> provocations = suspects.stream()
                     .map(text -> ProvokedTrap.parse(text).orElseThrow().provocation())
                     .toList();
             TestSettings settings = settings(common, suspects, provocations::contains, TO_CONFIRM);
             // If no trial has failed, the sweep ended in its final restart or reads.
             return Optional.of(new Plan(
-                    checks.element(), failed.isEmpty() ? withFinalRestart(settings) : settings, Earlier.NOTHING));
+                    checks.element(),
+                    Swept.failed(search.orElseThrow().sweep.record()).isEmpty() ? withFinalRestart(settings) : settings,
+                    Earlier.NOTHING));
         }
         if (!checks.isEmpty() && time.minus(ofLaterChecks).compareTo(SHORTEST) < 0) {
             nextCheck();
@@ -152,25 +140,11 @@ final class SweepRounds {
 
     private TestSettings settings(TestSettings common, List<String> traps, Predicate<String> actions, Duration limit) {
         Check check = checks.element();
-        int nodes = scope.nodeCounts().get(0);
-        int group = check.workload().group(nodes);
-        Map<String, String> options = new TreeMap<>(VARIATIONS);
-        options.keySet().retainAll(check.workload().variations(scope.system()).keySet());
-        options.putAll(check.options());
-        int rate = (int) Math.ceil(scope.system().usualRate().orElse(options.containsKey("ops-per-key") ? 200 : 60));
-        int timeout = (int) Math.max(
-                3, scope.system().usualOpTimeout().orElse(Duration.ZERO).toSeconds());
-        List<String> faults = Stream.concat(
-                        Stream.of("kill").filter(any -> scope.mayRestartAll(nodes)),
-                        scope.faults().stream()
-                                .filter(fault -> fault.maintenance()
-                                        && actions.test(fault.kind().name()))
-                                .map(AllowedFault::word))
-                .toList();
-        return new Load(check.name(), nodes, (4 * nodes + group - 1) / group * group, rate, timeout, options)
+        int rate = check.workload().variations(scope.system()).containsKey("ops-per-key") ? 200 : 60;
+        return Load.ofStorage(check, scope, rate)
                 .applyTo(common)
                 .with(Setting.TIME_LIMIT, limit)
-                .with(Setting.FAULTS, faults)
+                .with(Setting.FAULTS, scope.restartsAndActions(actions))
                 .with(Setting.TARGETS, scope.targets())
                 .with(Setting.TRAP, traps);
     }
@@ -184,16 +158,13 @@ final class SweepRounds {
         fruitless = 0;
     }
 
-    /**
-     * @param sweep empty if the round crashed
-     * @param shown the round's symptoms that the user has not listed
-     */
-    void learn(Optional<SweepRecord> sweep, RoundResult result, List<String> shown) {
-        boolean explained = result.violated() || result.suspicious();
-        boolean novel = symptoms.addAll(shown);
+    /** @param isNew whether the round shows a symptom that the user has not listed */
+    void learn(RoundResult result, boolean isNew) {
+        Optional<Swept> swept = result.observed().sweep();
+        Optional<SweepRecord> sweep = swept.map(Swept::record);
         symptoms.addAll(result.symptoms());
         // After a confirmed failure the hunt cannot pass, so untried pairs matter more than the other workloads.
-        if (!mustConfirm() || (shown.isEmpty() && !result.suspicious())) {
+        if (!mustConfirm() || (!isNew && !result.suspicious())) {
             time = time.minus(TO_REPLACE_CLUSTER)
                     .minusMillis(sweep.stream()
                             .flatMap(one -> one.millis().values().stream())
@@ -201,35 +172,21 @@ final class SweepRounds {
                             .sum());
         }
         if (mustConfirm()) {
-            // A round that failed at only some of its traps is repeated with those, for a shorter command.
-            suspects = sweep.map(SweepRecord::suspects)
-                    .filter(fewer -> result.violated() && fewer.size() < suspects.size())
-                    .orElse(List.of());
-            if (gaveUp && !explained) {
-                // The node might have started after all, so the pair is tried again with the whole recovery time.
-                patient = true;
-                trials.removeAll(failed);
+            TrapSearch running = search.orElseThrow();
+            swept.ifPresent(repeated -> running.learn(result, repeated));
+            if (swept.isEmpty() || running.next().isEmpty()) {
+                conclude(running);
             }
-            if (explained) {
-                sweep.ifPresent(confirmation -> trials.removeAll(Swept.bystanders(failed, confirmation)));
-            }
-            gaveUp = false;
             return;
         }
-        gaveUp = !patient && !explained;
         boolean sprang = sweep.stream().flatMap(one -> one.trials().stream()).anyMatch(trial -> trial.fault() != null);
         fruitless = sprang ? 0 : fruitless + 1;
         sweep.ifPresent(one -> {
             points = one.points();
             trials.addAll(one.trials());
-            failed = Swept.failed(one);
-            boolean givenUp = result.observed().sweep().map(Swept::givenUp).isPresent();
-            suspects = novel || givenUp || one.ending() == Ending.DAMAGE ? one.suspects() : List.of();
-            if (!mustConfirm() && one.ending() == Ending.REFUSAL) {
-                suspects = crashesOfLastTrial(one.suspects());
-                gaveUp = false;
-            }
         });
+        search = swept.map(one -> new TrapSearch(result, one))
+                .filter(one -> !one.next().isEmpty());
         if (!mustConfirm()
                 && (fruitless >= FRUITLESS_MAX
                         || sweep.filter(one -> one.ending() == Ending.COMPLETE).isPresent())) {
@@ -237,18 +194,27 @@ final class SweepRounds {
         }
     }
 
-    /** An error in the recovery from a crash would excuse what the crash has done, so the crash is repeated without it. */
-    private static List<String> crashesOfLastTrial(List<String> traps) {
-        List<String> crashes = new ArrayList<>();
-        for (String text : traps) {
-            ProvokedTrap trap = ProvokedTrap.parse(text).orElseThrow();
-            if (!trap.provocation().equals(ProvokedTrap.RECOVERY)) {
-                crashes.clear();
-            }
-            if (trap.effect().crashes()) {
-                crashes.add(text);
-            }
+    /** Later sweeps avoid the pairs that are to blame, and try again those that only failed after them. */
+    private void conclude(TrapSearch ended) {
+        search = Optional.empty();
+        // The node might have started after all, so the pair is tried again with the whole recovery time.
+        boolean gaveUp = !patient
+                && ended.sweep.givenUp() != null
+                && !ended.origin.violated()
+                && ended.confirmation().isEmpty();
+        patient |= gaveUp;
+        if (gaveUp || ended.confirmation().isPresent()) {
+            trials.removeAll(Swept.failed(ended.sweep.record()));
         }
-        return crashes;
+        ended.sweep.record().trials().stream()
+                .filter(one -> ended.blames(one.pair()))
+                .forEach(one -> trials.add(new Trial(
+                        one.pair(),
+                        one.occurrence(),
+                        one.node(),
+                        one.fault(),
+                        Outcome.FAILED,
+                        one.acknowledged(),
+                        one.read())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.hunt.internal;
 
+import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
@@ -53,15 +54,31 @@ public record Swept(SweepRecord record, @Nullable String givenUp, List<String> o
                 .toList();
     }
 
-    /** The failed trials that only shared a restart with the one that has failed again. Their pairs are still untried. */
-    static List<Trial> bystanders(List<Trial> failed, SweepRecord confirmation) {
-        List<Trial> others = failed.stream()
-                .filter(trial -> failed(confirmation).stream()
-                        .map(Trial::pair)
-                        .noneMatch(cause -> cause.call().equals(trial.pair().call())
-                                && cause.file().equals(trial.pair().file())))
+    /** The values of {@code --trap} for the trials before the failed one. A restart or an action matters even if its trap did not spring. */
+    List<String> earlierTraps() {
+        return record.trials().stream()
+                .filter(trial -> !trial.outcome().isFailure())
+                .filter(trial -> trial.fault() != null
+                        || !List.of(ProvokedTrap.LOAD, ProvokedTrap.RECOVERY)
+                                .contains(trial.pair().provocation()))
+                .map(this::trap)
                 .toList();
-        return others.size() < failed.size() ? others : List.of();
+    }
+
+    private String trap(Trial trial) {
+        SweepRecord.Pair pair = trial.pair();
+        boolean hasChoice =
+                record.trials().stream().anyMatch(other -> !other.node().equals(trial.node()))
+                        && !pair.provocation().equals(ProvokedTrap.RECOVERY);
+        String role = record.points().stream()
+                .filter(point -> hasChoice
+                        && point.with(pair.effect()).equals(pair)
+                        && point.nodes().size() == 1)
+                .map(point -> "@" + point.nodes().get(0))
+                .findFirst()
+                .orElse("");
+        return pair.effect() + role + " " + pair.call() + " " + pair.file() + " " + trial.occurrence() + " during "
+                + pair.provocation();
     }
 
     /** Whether the round only repeated named traps, and so took no census. */

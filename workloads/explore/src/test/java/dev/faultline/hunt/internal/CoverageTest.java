@@ -105,8 +105,8 @@ class CoverageTest {
 
     @Test
     void a_violation_that_did_not_recur_is_still_invalid() {
-        HuntRecord.Finding once =
-                new HuntRecord.Finding(result("bank", "invalid", 5, 1), List.of("bank"), List.of(), 3, false, null);
+        HuntRecord.Finding once = new HuntRecord.Finding(
+                result("bank", "invalid", 5, 1), List.of("bank"), List.of(), 3, false, null, null);
         HuntRecord record = new Coverage(SCOPE, Continuation.NONE).record(1, "hunt", 1, null, List.of(once));
         assertThat(record.verdict()).isEqualTo("invalid");
         assertThat(HuntText.result(record, false)).anyMatch(line -> line.contains("did not recur in 3 attempts"));

@@ -83,7 +83,7 @@ class FindingsTest {
         assertThat(findings.isNew(round(1, "watch: bookmarkable").round())).isFalse();
         Findings.Violation both = round(2, "watch: bookmarkable", "watch: reliable");
         assertThat(findings.isNew(both.round())).isTrue();
-        findings.add(both);
+        findings.add(both, 0);
         assertThat(findings.examples().values()).containsExactly(List.of("watch: reliable"));
     }
 
@@ -91,7 +91,7 @@ class FindingsTest {
     void each_symptom_is_listed_once_with_the_round_that_shows_it_most_plainly() {
         Findings findings = new Findings(List.of());
         List.of(round(1, "a", "b"), round(2, "b"), round(3, "b"), round(4, "c", "d"))
-                .forEach(findings::add);
+                .forEach(found -> findings.add(found, 0));
         assertThat(findings.examples().keySet())
                 .extracting(found -> found.round().number())
                 .containsExactly(1, 2, 4);

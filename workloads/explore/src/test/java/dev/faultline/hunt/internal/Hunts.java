@@ -4,6 +4,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.workloads.append.Append;
@@ -41,7 +42,7 @@ final class Hunts {
                 base.targets(),
                 base.nodeCounts(),
                 List.of(),
-                new Scope.Reach(true, List.of(effects), firstStart, Map.of()));
+                new Scope.Reach(true, List.of(effects), List.of(), firstStart, Map.of()));
     }
 
     static RoundResult result(String workload, String verdict, long ok, long kills) {
@@ -54,7 +55,14 @@ final class Hunts {
 
     static RoundResult checked(String verdict, CheckRecord record) {
         var seen = new Observed(
-                Map.of(), Set.of(), List.of(), Map.of(), false, CheckCoverage.of(List.of(record)), Optional.empty());
+                Map.of(),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                false,
+                CheckCoverage.of(List.of(record)),
+                Optional.empty(),
+                Optional.empty());
         return result("register", "mix", verdict, 100, 1, seen);
     }
 
@@ -103,5 +111,60 @@ final class Hunts {
                 1,
                 List.of(),
                 Observed.NOTHING);
+    }
+
+    static Scope withImages(TrapEffect... effects) {
+        Scope base = scope(List.of("register"), Map.of(), List.of());
+        return new Scope(
+                base.system(),
+                base.checks(),
+                base.faults(),
+                base.targets(),
+                List.of(1),
+                List.of(),
+                new Scope.Reach(true, List.of(effects), List.of("lose"), false, Map.of()));
+    }
+
+    static RoundResult imaged(String verdict, CrashImagesRecord images) {
+        return result(
+                "register",
+                "crash-images",
+                verdict,
+                100,
+                1,
+                new Observed(
+                        Map.of(),
+                        Set.of(),
+                        List.of(),
+                        Map.of(),
+                        false,
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.of(images)));
+    }
+
+    static RoundResult swept(int number, String verdict, Swept swept, List<String> symptoms, boolean suspicious) {
+        Observed seen = new Observed(
+                Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept), Optional.empty());
+        return new RoundResult(
+                number,
+                "register",
+                "crash-points",
+                6,
+                20,
+                verdict,
+                "why",
+                100,
+                Map.of("kill", 1L),
+                false,
+                false,
+                suspicious,
+                "run",
+                null,
+                symptoms,
+                false,
+                9,
+                List.of("n1 exited once"),
+                seen);
     }
 }

@@ -45,7 +45,7 @@ class LoadTurnsTest implements Clock {
 
     private void load(int round, long from, long elapsed, long ok) {
         seconds = from + elapsed;
-        turns.progress(round, line -> {}).running(new Standing(elapsed, 20, ok, 0, 0, "", 0));
+        turns.progress(round, (step, line) -> {}).running(new Standing(elapsed, 20, ok, 0, 0, "", 0));
     }
 
     @Test

@@ -16,8 +16,6 @@ import dev.faultline.harness.store.internal.TestResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +48,7 @@ class PairCoverageTest {
         List<Pair> pairs =
                 Stream.of("a", "b", "c", "d").map(PairCoverageTest::pair).toList();
         return new SweepRecord(
-                List.of(), pairs, List.of(trials), List.of(), Map.of("census", 4000L), ending, List.of());
+                List.of(), pairs, List.of(trials), List.of(), Map.of("census", 4000L), ending, suspects(trials));
     }
 
     private static RoundResult round(String verdict, Ending ending, Trial... trials) {
@@ -62,33 +60,21 @@ class PairCoverageTest {
     }
 
     private static RoundResult round(String verdict, Swept swept, List<String> symptoms) {
-        return round(1, verdict, swept, symptoms, false);
+        return Hunts.swept(1, verdict, swept, symptoms, false);
     }
 
-    private static RoundResult round(
-            int number, String verdict, Swept swept, List<String> symptoms, boolean suspicious) {
-        Observed seen = new Observed(Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept));
+    private static List<String> suspects(Trial... trials) {
+        return Stream.of(trials)
+                .filter(trial -> trial.outcome() == Outcome.FAILED)
+                .map(trial -> "kill write " + trial.pair().file() + " 1 during load")
+                .toList();
+    }
 
-        return new RoundResult(
-                number,
-                "register",
-                "crash-points",
-                6,
-                20,
-                verdict,
-                "why",
-                100,
-                Map.of("kill", 1L),
-                false,
-                false,
-                suspicious,
-                "run",
+    private static Swept repetition(Ending ending, Trial... trials) {
+        return new Swept(
+                new SweepRecord(List.of(), List.of(), List.of(trials), List.of(), Map.of(), ending, suspects(trials)),
                 null,
-                symptoms,
-                false,
-                9,
-                List.of("n1 exited once"),
-                seen);
+                List.of());
     }
 
     private static HuntRecord hunt(RoundResult... rounds) {
@@ -151,15 +137,14 @@ class PairCoverageTest {
     @Test
     void unreadable_data_marks_its_pair_and_the_hunt_names_the_round_that_repeats_it() {
         SweepRecord first = sweep(Ending.DAMAGE, passed("a"), failed("b"), failed("c"));
-        SweepRecord again = new SweepRecord(
-                List.of(), List.of(), List.of(failed("b")), List.of(), Map.of(), Ending.DAMAGE, List.of());
-
+        Swept again = repetition(Ending.DAMAGE, failed("b"));
         HuntRecord hunt = hunt(
-                round(1, "unknown", new Swept(first, null, List.of()), List.of(), true),
-                round(2, "unknown", new Swept(again, null, List.of()), List.of(), true));
+                Hunts.swept(1, "unknown", new Swept(first, null, List.of()), List.of(), true),
+                Hunts.swept(2, "unknown", again, List.of(), true),
+                Hunts.swept(3, "unknown", again, List.of(), true));
 
         assertThat(hunt.crashPoints().states()).startsWith(PairState.PASSED, PairState.DAMAGE, PairState.UNTRIED);
-        assertThat(hunt.sentence()).startsWith("round 2 may have had an outage");
+        assertThat(hunt.sentence()).startsWith("round 3 may have had an outage");
     }
 
     @Test
@@ -173,7 +158,10 @@ class PairCoverageTest {
 
     @Test
     void a_pass_does_not_hide_a_violation_at_the_same_pair() {
-        HuntRecord hunt = hunt(round("invalid", Ending.LOSS, failed("a")), round("valid", Ending.LIMIT, passed("a")));
+        HuntRecord hunt = hunt(
+                round("invalid", Ending.LOSS, failed("a")),
+                round("invalid", repetition(Ending.LOSS, failed("a"))),
+                round("valid", Ending.LIMIT, passed("a")));
 
         assertThat(hunt.crashPoints().states()).startsWith(PairState.VIOLATION);
     }
@@ -207,7 +195,7 @@ class PairCoverageTest {
     void a_start_that_was_given_up_must_be_confirmed_or_shown_to_be_harmless() {
         RoundResult givenUp =
                 round("unknown", new Swept(sweep(Ending.DAMAGE, passed("a"), failed("b")), "locked", List.of()));
-        SweepRecord again = sweep(Ending.COMPLETE, passed("b"));
+        SweepRecord again = repetition(Ending.COMPLETE, passed("b")).record();
 
         assertThat(hunt(givenUp).verdict()).isEqualTo("unknown");
         assertThat(hunt(givenUp, round("valid", new Swept(again, null, List.of("no peer"))))
@@ -216,7 +204,8 @@ class PairCoverageTest {
         assertThat(hunt(givenUp, round("valid", new Swept(again, null, List.of("locked"))))
                         .verdict())
                 .isEqualTo("valid");
-        assertThat(hunt(givenUp, round("invalid", Ending.DAMAGE, failed("b"))).sentence())
+        assertThat(hunt(givenUp, round("invalid", repetition(Ending.DAMAGE, failed("b"))))
+                        .sentence())
                 .startsWith("no new violation");
     }
 
@@ -253,5 +242,39 @@ class PairCoverageTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Continuation.read(results, "hunt", "yesterday"))
                 .withMessageStartingWith("--continue-after: must be");
+    }
+
+    @Test
+    void damage_that_shows_one_trial_later_marks_no_pair_until_its_own_trap_is_confirmed() {
+        RoundResult sweep = round("invalid", Ending.LOSS, passed("a"), passed("b"), failed("c"));
+        RoundResult last = round("valid", repetition(Ending.COMPLETE, passed("c")));
+        RoundResult both = round("invalid", repetition(Ending.LOSS, passed("b"), failed("c")));
+        RoundResult earlier = round("invalid", repetition(Ending.LOSS, passed("b"), failed("b")));
+
+        assertThat(hunt(sweep, last, both).crashPoints().states())
+                .startsWith(PairState.SUSPECT, PairState.SUSPECT, PairState.SUSPECT);
+        assertThat(hunt(sweep, last, both, earlier).crashPoints().states())
+                .startsWith(PairState.PASSED, PairState.VIOLATION, PairState.UNTRIED);
+    }
+
+    @Test
+    void a_call_counts_once_a_marker_file_never_and_the_hunt_says_what_it_did_not_reach() {
+        List<SweepRecord.Point> points = List.of(
+                new SweepRecord.Point("write", "a", "load", 9, true, List.of(), 1, null),
+                new SweepRecord.Point("write", "a", "restart", 9, true, List.of(), 1, null),
+                new SweepRecord.Point("create", "lock", "restart", 1, false, List.of(), 1, null));
+        SweepRecord sweep = new SweepRecord(
+                points,
+                points.stream().map(point -> point.with("kill")).toList(),
+                List.of(passed("a")),
+                List.of(),
+                Map.of(),
+                Ending.LIMIT,
+                List.of());
+        HuntRecord hunt = hunt(round("valid", new Swept(sweep, null, List.of())));
+
+        assertThat(hunt.crashPoints().states()).containsExactly(PairState.PASSED);
+        assertThat(hunt.notCovered())
+                .anyMatch(line -> line.contains("more than 12 acknowledged writes") && line.contains("rename"));
     }
 }

@@ -14,7 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SweepRoundsTest {
     private static final Duration BUDGET = Duration.ofMinutes(10);
@@ -41,7 +45,8 @@ class SweepRoundsTest {
     private void ends(List<Trial> trials, List<String> suspects, Ending ending, String verdict, String... symptoms) {
         SweepRecord sweep =
                 new SweepRecord(List.of(), List.of(), trials, List.of(), Map.of("census", 20_000L), ending, suspects);
-        rounds.learn(Optional.of(sweep), Hunts.result("register", verdict, 9, 1), List.of(symptoms));
+        Swept swept = new Swept(sweep, ending == Ending.DAMAGE && symptoms.length == 0 ? "error" : null, List.of());
+        rounds.learn(Hunts.swept(1, verdict, swept, List.of(symptoms), false), symptoms.length > 0);
     }
 
     @Test
@@ -88,14 +93,15 @@ class SweepRoundsTest {
     }
 
     @Test
-    void a_symptom_is_repeated_once_and_a_refusal_never() {
+    void each_failure_is_repeated_even_with_an_old_symptom_but_a_refusal_never() {
         ends(List.of("eio write log 2 during load"), Ending.REFUSAL, "unknown");
         assertThat(rounds.mustConfirm()).isFalse();
         ends(Ending.LOSS, "invalid", "set: lost");
         assertThat(rounds.mustConfirm()).isTrue();
         ends(Ending.LOSS, "invalid", "set: lost");
-        ends(Ending.LOSS, "invalid", "set: lost");
         assertThat(rounds.mustConfirm()).isFalse();
+        ends(Ending.LOSS, "invalid", "set: lost");
+        assertThat(rounds.mustConfirm()).isTrue();
     }
 
     @Test
@@ -149,9 +155,33 @@ class SweepRoundsTest {
 
     @Test
     void a_system_that_cannot_be_swept_gets_two_attempts() {
-        rounds.learn(Optional.empty(), Hunts.result("register", "crashed", 0, 0), List.of());
+        rounds.learn(Hunts.result("register", "crashed", 0, 0), false);
         assertThat(next()).isPresent();
-        rounds.learn(Optional.empty(), Hunts.result("register", "crashed", 0, 0), List.of());
+        rounds.learn(Hunts.result("register", "crashed", 0, 0), false);
         assertThat(next()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"20", "19", "17", "14", "5", "19 20", "17 20"})
+    void the_search_ends_with_exactly_the_trials_that_cause_the_failure(String numbers) {
+        List<String> guilty = Stream.of(numbers.split(" "))
+                .map(number -> "kill write log " + number + " during load")
+                .toList();
+        List<Trial> trials = IntStream.rangeClosed(1, 20)
+                .mapToObj(i -> new Trial(
+                        FAILED.pair(), i, "n1", "F" + i, i < 20 ? Outcome.RECOVERED : Outcome.FAILED, 9, true))
+                .toList();
+        ends(trials, List.of("kill write log 20 during load"), Ending.LOSS, "invalid", "set: lost");
+        List<String> confirmed = List.of();
+        while (rounds.mustConfirm()) {
+            List<String> traps = next().orElseThrow().settings().get(Setting.TRAP);
+            if (traps.containsAll(guilty)) {
+                confirmed = traps;
+                ends(List.of(), Ending.LOSS, "invalid", "set: lost");
+            } else {
+                ends(List.of(), Ending.COMPLETE, "valid");
+            }
+        }
+        assertThat(confirmed).isEqualTo(guilty);
     }
 }

@@ -29,6 +29,7 @@ class TrapChoiceTest {
                 Map.of("became leader at term", 3L, "sent a heartbeat", 900L),
                 false,
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

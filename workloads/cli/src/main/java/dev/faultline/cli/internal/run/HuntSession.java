@@ -22,8 +22,8 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.store.internal.Symptoms;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.Continuation;
@@ -105,7 +105,7 @@ final class HuntSession {
         this.hunt = new Hunt(scope, tests, seed, limits, findings, clock, this::roundEnded);
         this.continuation = continuation;
         hunt.continueAfter(continuation.passed());
-        hunt.onSweepProgress(line -> console.line("  sweeping   " + line));
+        hunt.onSweepProgress((step, line) -> console.line("  %-10s %s".formatted(step, line)));
         this.page = HuntPage.create(results, clock.wall());
     }
 
@@ -178,25 +178,10 @@ final class HuntSession {
     /** Whatever goes wrong here, the violation that was found is still reported. */
     private Finding investigate(Violation violation, List<String> symptoms, Provider provider, Duration shrinkTime)
             throws InterruptedException {
-        List<String> traps = violation.test().settings().get(Setting.TRAP);
-        boolean swept = ProvokedTrap.areIn(traps);
-        if (swept) {
-            // The hunt has repeated the sweep's last trial already, and that round is the example if it showed the
-            // symptom.
-            boolean confirmed = !ProvokedTrap.isEverywhere(traps.get(0));
-            boolean repeated = confirmed
-                    || SweepRecord.read(folder(violation.round()))
-                            .filter(sweep -> !sweep.suspects().isEmpty() && !Interrupted.isEnding())
-                            .isPresent();
-            if (repeated || violation.round().seconds() > REPEATED_SWEEP_SECONDS_MAX) {
-                return new Finding(
-                        violation.round(),
-                        symptoms,
-                        coverage.finding(violation.round(), symptoms).optionalFaults(),
-                        repeated ? 1 : 0,
-                        confirmed,
-                        null);
-            }
+        Finding finding = coverage.finding(violation.round(), symptoms);
+        boolean swept = ProvokedTrap.areIn(violation.test().settings().get(Setting.TRAP));
+        if (finding.retries() > 0 || (swept && violation.round().seconds() > REPEATED_SWEEP_SECONDS_MAX)) {
+            return finding;
         }
         int retries = 0;
         boolean recurred = false;
@@ -219,13 +204,7 @@ final class HuntSession {
             Logging.keep(e);
             console.line("cannot repeat or shrink the round: " + e.getMessage());
         }
-        return new Finding(
-                violation.round(),
-                symptoms,
-                coverage.finding(violation.round(), symptoms).optionalFaults(),
-                retries,
-                recurred,
-                shrunk);
+        return new Finding(violation.round(), symptoms, finding.optionalFaults(), retries, recurred, shrunk, null);
     }
 
     private void shrinkStall(RoundResult round, Duration time) throws InterruptedException {
@@ -310,6 +289,14 @@ final class HuntSession {
             HuntText.notes(finding).forEach(note -> console.sentence("  " + note));
         }
         console.line("shows:  " + HuntText.symptoms(finding, record));
+        List<CrashImagesRecord.Failure> images = finding.round().failedImages(finding.symptoms());
+        if (images.isEmpty() && finding.cause() != null) {
+            console.line("cause:  " + finding.cause());
+        }
+        for (CrashImagesRecord.Failure image : images) {
+            console.line("cause:  " + image.diagnosis());
+            Optional.ofNullable(image.command()).ifPresent(start -> console.command("start:  " + start));
+        }
         console.line("report: " + folder(finding.round()).report());
         console.command("again:  " + ResultsOption.addedTo(finding.round().command(), results));
         printSmallest(finding.round(), finding.shrunk());

@@ -1,0 +1,76 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.compose.ComposeSystem;
+import dev.faultline.docker.DockerSource;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.option.Words;
+import dev.faultline.hunt.internal.Guarantees;
+import dev.faultline.hunt.internal.Scope;
+import dev.faultline.workloads.bank.Bank;
+import dev.faultline.workloads.register.Register;
+import dev.faultline.workloads.set.GrowOnlySet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a hunt chooses for a store that a Compose file declares. Nothing is started. */
+class HuntScopeTest {
+    @TempDir
+    Path folder;
+
+    private Scope scope(String services, String... faults) throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+                services: {%s}
+                x-faultline:
+                  port: 8000
+                  data: /data
+                  client:
+                    set: {add: "PUT /s/{value}", read: GET /s}
+                    register: {write: "PUT /k/{key}/{value}", delete: "DELETE /k/{key}", read: {request: "GET /k/{key}", absent: 404}}
+                """.formatted(services));
+        List<Workload<?>> known = List.of(new Register(), new GrowOnlySet(), new Bank());
+        return new Guarantees(List.of(), Map.of(), List.of(faults), List.of(), null, Map.of())
+                .scope(
+                        ComposeSystem.read(file, "compose.yaml", Map.of()).system(),
+                        Words.byName(known, Workload::name),
+                        new DockerSource());
+    }
+
+    private Scope.Reach reach(String... faults) throws IOException {
+        return scope("a: {image: db}", faults).reach();
+    }
+
+    @Test
+    void the_declaration_gives_the_workloads_and_the_deletions() throws IOException {
+        Scope scope = scope("a: {image: db}", "kill");
+
+        assertThat(scope.checks())
+                .extracting(check -> check.workload().name())
+                .containsExactlyInAnyOrder("register", "set");
+        assertThat(new Register().variations(scope.system())).containsKey("deletes");
+    }
+
+    @Test
+    void images_replace_the_power_failures_that_the_user_has_not_named_as_traps() throws IOException {
+        assertThat(reach("disk").imageShapes()).containsExactly("lose", "torn", "reorder");
+        assertThat(reach("disk").traps()).extracting(TrapEffect::word).containsExactly("kill", "eio", "full", "delay");
+        assertThat(reach("disk:lose").imageShapes()).containsExactly("lose");
+        assertThat(reach("disk:lose", "trap:lose").traps()).containsExactly(TrapEffect.LOSE);
+        assertThat(reach("kill", "disk:eio", "trap:torn").imageShapes()).isEmpty();
+    }
+
+    @Test
+    void a_cluster_keeps_its_live_traps() throws IOException {
+        Scope.Reach reach = scope("a: {image: db}, b: {image: db}", "disk:lose").reach();
+
+        assertThat(reach.imageShapes()).isEmpty();
+        assertThat(reach.traps()).containsExactly(TrapEffect.LOSE);
+    }
+}
