@@ -5,4 +5,4 @@ RUN apt-get update -q \
  && rm -rf /var/lib/apt/lists/*
 COPY server.py /
 VOLUME /data
-CMD ["python3", "/server.py", "FULL"]
+CMD ["python3", "/server.py", "FULL", "WAL"]

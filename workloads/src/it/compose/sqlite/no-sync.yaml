@@ -1,3 +1,3 @@
 services:
   db:
-    command: [python3, /server.py, "OFF"]
+    command: [python3, /server.py, "OFF", "${JOURNAL_MODE:-WAL}"]

@@ -1,4 +1,4 @@
-"""A set and registers on SQLite in WAL mode. The argument is the value of PRAGMA synchronous."""
+"""A set and registers on SQLite. The arguments are the values of PRAGMA synchronous and PRAGMA journal_mode."""
 
 import json
 import sqlite3
@@ -7,9 +7,10 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 STATEMENTS = {
-    "add": "INSERT INTO elements VALUES (?)",
+    "add": "INSERT INTO elements VALUES (?, randomblob(300))",
     "elements": "SELECT value FROM elements",
     "write": "REPLACE INTO registers VALUES (?, ?)",
+    "delete": "DELETE FROM registers WHERE key = ?",
     "read": "SELECT value FROM registers WHERE key = ?",
 }
 
@@ -18,9 +19,9 @@ db = sqlite3.connect("/data/store.db", isolation_level=None, check_same_thread=F
 # Frequent checkpoints let a short test reach their file calls.
 db.executescript(f"""
     PRAGMA synchronous = {sys.argv[1]};
-    PRAGMA journal_mode = WAL;
+    PRAGMA journal_mode = {sys.argv[2]};
     PRAGMA wal_autocheckpoint = 40;
-    CREATE TABLE IF NOT EXISTS elements (value INTEGER PRIMARY KEY);
+    CREATE TABLE IF NOT EXISTS elements (value INTEGER PRIMARY KEY, padding BLOB);
     CREATE TABLE IF NOT EXISTS registers (key TEXT PRIMARY KEY, value INTEGER);
 """)
 

@@ -1,0 +1,4 @@
+# A service on a bbolt release. ../build-image compiles it first.
+FROM scratch
+COPY service /service
+ENTRYPOINT ["/service"]

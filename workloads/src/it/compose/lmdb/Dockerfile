@@ -1,0 +1,8 @@
+ARG BASE=debian:bookworm-slim
+FROM ${BASE}
+RUN apt-get update -q \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends python3 python3-lmdb \
+ && rm -rf /var/lib/apt/lists/*
+COPY server.py /
+VOLUME /data
+CMD ["python3", "/server.py"]

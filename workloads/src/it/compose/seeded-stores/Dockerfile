@@ -1,0 +1,3 @@
+# ./build-image compiles the stores first.
+FROM scratch
+COPY no-barrier late-damage /
