@@ -1,0 +1,110 @@
+package dev.faultline.suites;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.architecture.Manual;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the commands under "Bugs in current releases" on the findings page. To learn whether a new release fixes a bug, change its
+ * version there. {@code -Dfaultline.rows=TEXT} selects the products whose names contain the text.
+ */
+@ExtendWith(Containers.class)
+@Tag("slow")
+class CurrentReleaseBugsIT {
+    private static final Pattern ENTRY = Pattern.compile(
+            "(?ms)^### ([^\n]+).*?^workloads/published-bugs/build-image (\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
+
+    /** A command that depends on timing may pass, and then runs again, up to {@code tries} times in all. */
+    private record Expected(int exitCode, String symptom, int tries) {}
+
+    private record Entry(String title, String product, String version, String variables, String command) {
+        @Override
+        public String toString() {
+            return product + " " + version;
+        }
+    }
+
+    private static final String LOST = "elements? (\\d+ )?(were|was) lost";
+    private static final Map<String, Expected> EXPECTED = Map.ofEntries(
+            Map.entry("fuseki", new Expected(1, "Failed to read the journal entry data", 1)),
+            Map.entry("tantivy", new Expected(1, LOST, 1)),
+            Map.entry("badger", new Expected(1, "file does not exist for table", 1)),
+            Map.entry("buntdb", new Expected(1, "total", 5)),
+            Map.entry("chroma", new Expected(2, "EOF while parsing", 1)),
+            Map.entry("zookeeper", new Expected(1, LOST, 5)),
+            Map.entry("etcd", new Expected(1, "SIGBUS|bus error|unexpected fault address", 1)));
+
+    @TempDir
+    Path results;
+
+    private static List<Entry> entries() {
+        String page = Manual.text(Path.of("docs/reference/findings.md"));
+        return ENTRY.matcher(page.substring(page.indexOf("\n## Bugs in current releases")))
+                .results()
+                .map(entry -> new Entry(entry.group(1), entry.group(2), entry.group(3), entry.group(4), entry.group(5)))
+                .toList();
+    }
+
+    static Stream<Entry> selected() {
+        return entries().stream().filter(entry -> entry.product().contains(System.getProperty("faultline.rows", "")));
+    }
+
+    /** Runs a script that builds an image. Its path is relative to the top of the checkout. */
+    static void buildImage(String... command) throws IOException, InterruptedException {
+        Process build = new ProcessBuilder(command)
+                .directory(Manual.TOP.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(build.getInputStream().readAllBytes(), UTF_8);
+        assertThat(build.waitFor()).as(output).isZero();
+    }
+
+    private Harness start(Entry entry) throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        for (String assignment : Manual.arguments(entry.variables())) {
+            String[] parts = assignment.split("=", 2);
+            variables.put(parts[0], parts[1]);
+        }
+        variables.putIfAbsent("VERSION", entry.version());
+        List<String> words = new ArrayList<>(Manual.arguments(entry.command()));
+        words.replaceAll(word -> word.startsWith("workloads/") ? Manual.TOP.resolve(word).toString() : word);
+        return Harness.start(results, variables, words.toArray(String[]::new));
+    }
+
+    @Test
+    void every_entry_has_a_symptom_and_builds_the_version_in_its_title() {
+        assertThat(entries()).extracting(Entry::product).containsExactlyInAnyOrderElementsOf(EXPECTED.keySet());
+        assertThat(entries()).allSatisfy(entry -> assertThat(entry.title()).contains(" " + entry.version() + ":"));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("selected")
+    void the_command_shows_the_symptom(Entry entry) throws IOException, InterruptedException {
+        buildImage("workloads/published-bugs/build-image", entry.product(), entry.version());
+        Expected expected = EXPECTED.get(entry.product());
+
+        Harness run = start(entry);
+        for (int tries = 2; run.exitCode() != expected.exitCode() && tries <= expected.tries(); tries++) {
+            System.out.println("TRIED " + tries + " TIMES: " + entry);
+            run = start(entry);
+        }
+
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(expected.exitCode());
+        assertThat(run.output()).containsPattern(expected.symptom());
+    }
+}
