@@ -74,15 +74,22 @@ class CurrentReleaseBugsIT {
         assertThat(build.waitFor()).as(output).isZero();
     }
 
-    private Harness start(Entry entry) throws IOException {
+    /** Parses words of the form NAME=value. */
+    static Map<String, String> variables(String assignments) {
         Map<String, String> variables = new HashMap<>();
-        for (String assignment : Manual.arguments(entry.variables())) {
+        for (String assignment : Manual.arguments(assignments)) {
             String[] parts = assignment.split("=", 2);
             variables.put(parts[0], parts[1]);
         }
+        return variables;
+    }
+
+    private Harness start(Entry entry) throws IOException {
+        Map<String, String> variables = variables(entry.variables());
         variables.putIfAbsent("VERSION", entry.version());
         List<String> words = new ArrayList<>(Manual.arguments(entry.command()));
-        words.replaceAll(word -> word.startsWith("workloads/") ? Manual.TOP.resolve(word).toString() : word);
+        words.replaceAll(
+                word -> word.startsWith("workloads/") ? Manual.TOP.resolve(word).toString() : word);
         return Harness.start(results, variables, words.toArray(String[]::new));
     }
 

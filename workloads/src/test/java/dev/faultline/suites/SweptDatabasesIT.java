@@ -32,7 +32,7 @@ class SweptDatabasesIT {
                 "hunt",
                 "--system=" + files,
                 "--workload=" + workload,
-                "--faults=kill,disk",
+                "--faults=kill,trap:kill,trap:lose,trap:torn,trap:eio,trap:full",
                 "--budget=4m",
                 "--rounds=1",
                 "--seed=1");
