@@ -223,6 +223,11 @@ final class DockerCluster
     }
 
     @Override
+    public String startScript(Node node, List<Integer> ports) {
+        return guests.startScript(node, ports);
+    }
+
+    @Override
     public Runnable followLog(Node node, Consumer<String> lines) {
         return guests.followLog(node, lines);
     }

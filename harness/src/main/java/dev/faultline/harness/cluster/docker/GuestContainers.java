@@ -260,6 +260,17 @@ final class GuestContainers {
                                 .exec()));
     }
 
+    String startScript(Node node, List<Integer> ports) {
+        Made container = Objects.requireNonNull(made.get(node.name()));
+        return container
+                .disk()
+                .orElseThrow()
+                .startScript(
+                        client.inspectContainerCmd(container.id()).exec().getConfig(),
+                        client.inspectContainerCmd(container.helper()).exec().getImageId(),
+                        ports);
+    }
+
     Runnable followLog(Node node, Consumer<String> lines) {
         FollowedLog log = new FollowedLog(client, lines);
         followed.put(node.name(), log);

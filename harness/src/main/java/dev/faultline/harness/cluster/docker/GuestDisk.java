@@ -7,10 +7,13 @@ import com.github.dockerjava.api.model.Volume;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.internal.ShellQuoting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,35 @@ record GuestDisk(String folder) {
                 new ArrayList<>(Optional.ofNullable(config.getSecurityOpts()).orElse(List.of()));
         options.add("label=disable");
         command.withHostConfig(config.withSecurityOpts(options));
+    }
+
+    /** A script that runs the program of a gated container on archived data. The node image unpacks it, because it has tar. */
+    String startScript(ContainerConfig gated, String nodeImage, List<Integer> ports) {
+        List<String> program = Stream.concat(
+                        words(gated.getEntrypoint()).stream().skip(1), words(gated.getCmd()).stream())
+                .toList();
+        List<String> options = new ArrayList<>(List.of(
+                "--entrypoint=" + program.get(0),
+                "--user=" + Objects.toString(gated.getUser(), ""),
+                "--workdir=" + Objects.toString(gated.getWorkingDir(), "")));
+        words(gated.getEnv()).forEach(variable -> options.add("--env=" + variable));
+        return """
+                #!/bin/sh
+                # Starts the server on a copy of the archived data. Arguments go to docker run: pass ports, and the service's other mounts.
+                set -e
+                [ $# -gt 0 ] || set --%s
+                volume=$(docker volume create)
+                trap 'docker volume rm "$volume" >/dev/null' EXIT
+                trap exit INT TERM
+                docker run --rm -i -v "$volume:/image" --entrypoint tar %s -xzpC /image --numeric-owner <"${0%%.sh}.tar.gz"
+                docker run --rm --init -v "$volume":%s:nocopy %s "$@" %s %s
+                """.formatted(
+                ports.stream().map(port -> " -p 127.0.0.1:" + port + ":" + port).collect(Collectors.joining()),
+                nodeImage,
+                ShellQuoting.word(folder),
+                ShellQuoting.words(options),
+                gated.getImage(),
+                ShellQuoting.words(program.subList(1, program.size())));
     }
 
     private static List<String> words(String @Nullable [] words) {

@@ -45,6 +45,8 @@ final class NodeImage {
             "disk/state.c",
             "disk/loss.c",
             "disk/points.c",
+            "disk/record.c",
+            "disk/images.c",
             "disk/damage.c",
             "disk/control.c",
             "guest/gate.c",

@@ -100,7 +100,7 @@ public final class PacketCapture implements Participant {
     }
 
     /** Captures are not masked, so other users of this machine must not read them. */
-    static void createPrivate(Path directory) throws IOException {
+    public static void createPrivate(Path directory) throws IOException {
         Files.createDirectories(directory);
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));

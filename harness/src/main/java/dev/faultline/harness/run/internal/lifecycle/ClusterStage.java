@@ -4,7 +4,6 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.cluster.internal.StoresDiagnostics;
-import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.store.FaultsRecord;
@@ -44,7 +43,7 @@ public record ClusterStage(RunContext run) {
         if (test.latency() != null) {
             provider = provider.withLatency(test.latency());
         }
-        if (DiskFault.in(test.plan()) || test.system() instanceof MountsFileSystems) {
+        if (run.needsDisks() || test.system() instanceof MountsFileSystems) {
             provider = provider.withFailingDisks();
         }
         for (Participant participant : participants) {

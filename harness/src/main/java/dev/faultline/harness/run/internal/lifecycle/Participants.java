@@ -15,6 +15,7 @@ import dev.faultline.harness.run.internal.capture.DataCapture;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
 import dev.faultline.harness.run.internal.checks.CheckRunner;
 import dev.faultline.harness.run.internal.checks.ReportedChecks;
+import dev.faultline.harness.run.internal.crashimages.CrashImageDrill;
 import dev.faultline.harness.run.internal.monitoring.Monitor;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.RunFolder;
@@ -60,6 +61,9 @@ public final class Participants {
         CheckRunner checks = new CheckRunner(
                 test, run.folder, run.progress, run::isStopped, name -> LiveCheck.stopAtCheck(run, name));
         all.addAll(checks.participants(leaveRunning));
+        if (test.settings().has(Setting.CRASH_IMAGES)) {
+            all.add(new CrashImageDrill(test, run.connections, run.folder, run.progress, run::isStopped));
+        }
         // The probes come last, because a repeated write must not reach any check, log or assertion.
         if (all.contains(requests)) {
             all.add(new MemberProber(test, requests, run.folder, run.progress, run::isStopped, cluster -> {

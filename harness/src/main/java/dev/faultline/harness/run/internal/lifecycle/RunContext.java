@@ -4,12 +4,14 @@ import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.connection.ClientLevels;
 import dev.faultline.harness.run.connection.Connections;
 import dev.faultline.harness.run.internal.crashpoints.FileCalls;
 import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.store.internal.SweepRecord;
@@ -82,6 +84,11 @@ public final class RunContext {
         return NodeNames.ofClients(test.system(), names).stream()
                 .map(cluster::node)
                 .toList();
+    }
+
+    /** Whether the nodes keep their data on {@code faultline-disk}. */
+    boolean needsDisks() {
+        return DiskFault.in(test.plan()) || test.settings().has(Setting.CRASH_IMAGES);
     }
 
     FileCalls fileCalls(Cluster cluster) {

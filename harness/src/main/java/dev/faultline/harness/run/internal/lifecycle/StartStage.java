@@ -5,7 +5,6 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.fault.disk.NodeDisk;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.fault.internal.trap.Trap;
@@ -36,7 +35,7 @@ public record StartStage(RunContext run, List<Participant> participants) {
         if (hitsOnlyProcessesRapidly() && cluster.network() instanceof ProxiedNetwork network) {
             network.bypassProxiesBetweenNodes();
         }
-        boolean disks = DiskFault.in(test.plan());
+        boolean disks = run.needsDisks();
         if (disks) {
             NodeDisk.mount(cluster, test.system());
             if (Trap.effectsIn(test.plan()).contains(TrapEffect.LOSE_STRICT)) {

@@ -21,6 +21,7 @@ enum Cause {
     CHECK_FALSE("Read the check's output, and the logs of the faults before it. If the rule may be false while work is"
             + " in progress, make it an eventually check."),
     CANNOT_START("Read the node's log. If the node needs longer to start after a crash, raise --recovery-time."),
+    BAD_CRASH_IMAGE("Start the server on the kept image. Check that it claims to survive such a power failure."),
     FATAL_LOG("Read the node's log around this line."),
     CORRUPT_VALUE("Look in the node's log for damaged data. If you wrote the client, check how it decodes values."),
     REPLICAS_DIFFER(
@@ -97,6 +98,9 @@ enum Cause {
             SETUP,
             "Declare the directory in which the system keeps its data, and check that persistence is" + " turned on."),
     GROUP_NOT_REACHED(SETUP, "Probe a path that needs this group, and that no cache or balancer answers in its place."),
+    IMAGES_UNDECIDED(
+            SETUP,
+            "The server must keep all its state in its data directory. If it starts slowly, raise --recovery-time and --crash-images."),
     BACKUP_UNDECIDED(
             SETUP, "Check the backup commands, and the logs in restore/. Take the backup in the middle of the load."),
     BACKUP_LAGS(

@@ -32,6 +32,7 @@ enum Claim {
                         Rule.required(DataRules::workloadIsValid),
                         DataRules::everyKindSucceeded,
                         DataRules::sweepReadBack,
+                        CrashImageRule::check,
                         DataRules::repliesWereUnderstood,
                         DataRules::noValueIsCorrupt,
                         DataRules::replicasAgree,

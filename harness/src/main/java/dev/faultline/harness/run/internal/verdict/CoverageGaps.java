@@ -11,6 +11,7 @@ import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.Refusals;
 import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import dev.faultline.harness.store.internal.SkippedChecks;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.harness.system.Killable;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -78,6 +79,7 @@ final class CoverageGaps {
         boolean onlyReads = UnreachedGroups.isProbe(run)
                 || run.history().operations().stream().allMatch(operation -> reads.contains(operation.function()));
         if (!run.behavior().explainsInDetail()
+                || CrashImagesRecord.read(run.folder()).isPresent()
                 || (onlyReads && run.ownLoad().loads().isEmpty())) {
             return List.of();
         }

@@ -28,6 +28,7 @@ import dev.faultline.harness.store.internal.LoadRecord.State;
 import dev.faultline.harness.store.internal.LoadRecord.Unhealthy;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
 import dev.faultline.harness.store.internal.PrometheusRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -274,15 +275,38 @@ class SingleFlawTest {
     }
 
     static Stream<Arguments> drills() {
+        var exit = new CrashImagesRecord.Failure(
+                "restart", "no service", "it exits", "dropped: all", 0, List.of(), List.of(), null, null);
         BackupRecord rejected = BackupRecord.STOPPED.withRejection("bad checksum");
         return Stream.of(
                 row("an unfinished restore", "unknown backup-undecided", run -> run.file(BackupRecord.STOPPED::write)),
                 row("a rejected backup", "invalid bad-backup", run -> run.file(rejected::write)),
+                row("crash images that pass", VALID, run -> crashImages(run, 9, List.of(), List.of())),
+                row("no record of crash images", "unknown images-undecided", SingleFlawTest::crashImages),
+                row("no crash image", "unknown images-undecided", run -> crashImages(run, 0, List.of(), List.of())),
+                row(
+                        "a slow start on a crash image",
+                        "unknown images-undecided",
+                        run -> crashImages(run, 9, List.of(), List.of("not ready"))),
+                row(
+                        "a crash image that fails",
+                        "invalid bad-crash-image",
+                        run -> crashImages(run, 9, List.of(exit), List.of())),
                 row("goodput that returns", VALID, SingleFlawTest::openLoop),
                 row(
                         "goodput that stays low",
                         "invalid stayed-overloaded",
                         run -> openLoop(run).down(6000, 20_000)));
+    }
+
+    private static EditedRun crashImages(EditedRun run) {
+        return run.test("settings", Map.of("--crash-images", List.of("9s")));
+    }
+
+    private static EditedRun crashImages(
+            EditedRun run, int checked, List<CrashImagesRecord.Failure> failures, List<String> doubts) {
+        return crashImages(run)
+                .file(new CrashImagesRecord(checked, 0, 9000, List.of(), failures, List.of(), doubts)::write);
     }
 
     private static EditedRun openLoop(EditedRun run) {

@@ -145,6 +145,8 @@ final class TroubleshootingPage {
             case CPU_STARVED -> "The clients had to wait for a processor.";
             case UNREADABLE_HISTORY,
                     NO_FINAL_READ,
+                    BAD_CRASH_IMAGE,
+                    IMAGES_UNDECIDED,
                     BACKUP_UNDECIDED,
                     OVERLOAD_UNDECIDED,
                     OBJECTIVE_UNDECIDED,

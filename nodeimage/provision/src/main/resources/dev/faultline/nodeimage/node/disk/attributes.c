@@ -52,6 +52,7 @@ static void op_setattr(fuse_req_t request, fuse_ino_t id, struct stat *wanted, i
         inode->mode = st.st_mode;
         inode->uid = st.st_uid;
         inode->gid = st.st_gid;
+        record_status(inode, node->path);
         inode_release(inode);
     }
     reply_status(request, node, failed);
@@ -151,6 +152,7 @@ static void op_setxattr(fuse_req_t request, fuse_ino_t id, const char *name, con
     int failed = fd < 0 ? fd : answer(value == NULL ? fremovexattr(fd, name) : fsetxattr(fd, name, value, size, flags));
     if (!failed && fstat(fd, &st) == 0) {
         struct inode *inode = inode_hold(&st);
+        record("attribute");
         inode->attributes_synced = false;
         journal_dirty = true;
         inode_release(inode);

@@ -155,7 +155,11 @@ static int perform(FILE *out, int count, char **words) {
         setting_up = false;
         return sync_everything() == 0 ? DONE : IMPOSSIBLE;
     }
-    if (strcmp(command, "points") == 0)
+    if (strcmp(command, "record") == 0)
+        return record_begin(out);
+    if (strcmp(command, "end-recording") == 0)
+        record_end("complete");
+    else if (strcmp(command, "points") == 0)
         points_print(out);
     else if (strcmp(command, "sprung") == 0)
         trap_report(out);

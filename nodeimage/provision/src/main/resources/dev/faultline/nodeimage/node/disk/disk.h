@@ -163,6 +163,23 @@ void trap_report(FILE *out); /* once for each trap that springs */
 void trap_claim(FILE *out, long id); /* a call that nobody claims goes on after the patience */
 int64_t trap_release(int error, int error_of_others); /* how long the call was held; -1 if none was */
 
+/* record.c: callers hold the lock, and report a change after they have made it. */
+#define RECORDED_CALLS "/var/tmp/faultline-recorded-calls"
+#define RECORDED_BYTES "/var/tmp/faultline-recorded-bytes"
+
+int record_begin(FILE *out);
+void record_end(const char *reason);
+__attribute__((format(printf, 1, 2))) void record(const char *format, ...);
+void record_write(const struct inode *inode, int fd, off_t from, off_t to, bool mapped);
+void record_status(const struct inode *inode, const char *path);
+void record_name(const char *path, const char *renamed_from);
+void record_sync(const char *path); /* before it makes anything durable */
+void print_encoded(FILE *out, const char *text); /* a space, and the text in percent-encoding */
+int64_t nanos_of(clockid_t clock);
+
+/* images.c */
+int serve_images(const char *data, const char *shared_memory);
+
 /* damage.c */
 int flip(FILE *out, const char *path, uint64_t seed);
 int truncate_both(FILE *out, const char *path, uint64_t seed);

@@ -109,5 +109,7 @@ int main(int count, char **words) {
         }
         return mount_at(words[2], words[3]);
     }
+    if (count == 4 && strcmp(words[1], "images") == 0)
+        return serve_images(words[2], words[3]);
     return (strcmp(words[1], "watch") == 0 ? control_watch : control_ask)(SOCKET, count - 1, words + 1);
 }

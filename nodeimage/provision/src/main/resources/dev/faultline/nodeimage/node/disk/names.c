@@ -16,6 +16,12 @@ static void reply_entry(fuse_req_t request, const char *path, int failed) {
         fuse_reply_entry(request, &entry);
 }
 
+static void reply_created(fuse_req_t request, const char *path, int failed) {
+    if (!failed)
+        record_name(path, NULL);
+    reply_entry(request, path, failed);
+}
+
 static void op_lookup(fuse_req_t request, fuse_ino_t parent, const char *name) {
     char path[LONG_PATH];
     pthread_mutex_lock(&lock);
@@ -70,7 +76,7 @@ static void op_mknod(fuse_req_t request, fuse_ino_t parent, const char *name, mo
     child_path(path, parent, name);
     if (!failed)
         failed = no_room(1) ? -ENOSPC : answer(mknodat(volatile_dir, below(path), mode, device));
-    reply_entry(request, path, failed ? failed : given_to_writer(request, path, -1, mode));
+    reply_created(request, path, failed ? failed : given_to_writer(request, path, -1, mode));
 }
 
 static void op_mkdir(fuse_req_t request, fuse_ino_t parent, const char *name, mode_t mode) {
@@ -79,7 +85,7 @@ static void op_mkdir(fuse_req_t request, fuse_ino_t parent, const char *name, mo
     int failed = point("create", child_path(path, parent, name));
     if (!failed)
         failed = no_room(1) ? -ENOSPC : answer(mkdirat(volatile_dir, below(child_path(path, parent, name)), mode));
-    reply_entry(request, path, failed ? failed : given_to_writer(request, path, -1, mode | S_IFDIR));
+    reply_created(request, path, failed ? failed : given_to_writer(request, path, -1, mode | S_IFDIR));
 }
 
 static void op_symlink(fuse_req_t request, const char *target, fuse_ino_t parent, const char *name) {
@@ -87,7 +93,7 @@ static void op_symlink(fuse_req_t request, const char *target, fuse_ino_t parent
     pthread_mutex_lock(&lock);
     child_path(path, parent, name);
     int failed = no_room(1) ? -ENOSPC : answer(symlinkat(target, volatile_dir, below(path)));
-    reply_entry(request, path, failed ? failed : given_to_writer(request, path, -1, 0));
+    reply_created(request, path, failed ? failed : given_to_writer(request, path, -1, 0));
 }
 
 static void op_link(fuse_req_t request, fuse_ino_t id, fuse_ino_t parent, const char *name) {
@@ -103,7 +109,7 @@ static void op_link(fuse_req_t request, fuse_ino_t id, fuse_ino_t parent, const 
         inode->gone = false; /* This may be the first name of a file from O_TMPFILE. */
         journal_dirty = true;
     }
-    reply_entry(request, path, failed);
+    reply_created(request, path, failed);
 }
 
 /* ST describes the file as it was before it lost the name. */
@@ -126,6 +132,7 @@ static void remove_name(fuse_req_t request, fuse_ino_t parent, const char *name,
     if (!failed) {
         journal_dirty = true;
         name_lost(&st);
+        record_name(path, NULL);
     }
     pthread_mutex_unlock(&lock);
     fuse_reply_err(request, -failed);
@@ -164,6 +171,7 @@ static int rename_now(const char *from, const char *to, unsigned flags) {
     handles_renamed(from, to, flags & RENAME_EXCHANGE);
     if (replaces)
         name_lost(&replaced);
+    record_name(to, from);
     return 0;
 }
 

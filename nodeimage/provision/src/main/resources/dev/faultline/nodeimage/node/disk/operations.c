@@ -128,6 +128,8 @@ static void op_create(fuse_req_t request, fuse_ino_t parent, const char *name, m
         failed = given_to_writer(request, path, fd, mode);
     if (!failed)
         failed = answer(fstat(fd, &entry.attr));
+    if (!failed && !unnamed)
+        record_name(path, NULL);
     if (!failed && unnamed)
         failed = answer(pin = dup(fd));
     if (!failed) {
@@ -153,6 +155,7 @@ static void op_flush(fuse_req_t request, fuse_ino_t id, struct fuse_file_info *f
     if (file->writable && (file->rewrites || file->inode->emptied) && fstat(file->fd, &st) == 0) {
         file->rewrites = true; /* A duplicate of the descriptor may write more. */
         file->inode->emptied = false;
+        record("ordered %lu", file->inode->id);
         file->inode->pending.written_out = st.st_size;
         journal_dirty = true;
     }
@@ -203,6 +206,7 @@ static int write_now(const char *bytes, size_t size, off_t at, struct fuse_file_
     ssize_t put = pwrite(handle(fi)->fd, bytes, size, at);
     if (put < 0)
         return -errno;
+    record_write(handle(fi)->inode, handle(fi)->fd, at, at + put, fi->writepage);
     counters.writes++;
     counters.bytes_written += put;
     wrote(handle(fi)->inode, at, at + put);
@@ -245,6 +249,7 @@ static void op_write(fuse_req_t request, fuse_ino_t id, const char *bytes, size_
         result = write_now(bytes, size, at, fi);
     }
     if (result > 0 && (fi->flags & (O_SYNC | O_DSYNC))) {
+        record_sync(handle(fi)->path);
         int failed = sync_begins();
         if (failed == 0)
             failed = sync_range(handle(fi)->inode, handle(fi)->fd, at, at + result);
@@ -275,6 +280,7 @@ static void op_fsync(fuse_req_t request, fuse_ino_t id, int data_only, struct fu
     (void)data_only;
     pthread_mutex_lock(&lock);
     int failed = point("sync", handle(fi)->path);
+    record_sync(handle(fi)->path);
     if (failed == 0)
         failed = sync_begins();
     if (failed == 0)
@@ -298,6 +304,8 @@ static void op_fallocate(fuse_req_t request, fuse_ino_t id, int mode, off_t at, 
         failed = -EOPNOTSUPP;
     if (!failed)
         failed = answer(fallocate(handle(fi)->fd, mode, at, length));
+    if (!failed && (mode & (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)))
+        record_write(handle(fi)->inode, handle(fi)->fd, at, smaller(at + length, st.st_size), false);
     if (!failed && (mode & (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)))
         wrote(handle(fi)->inode, at, smaller(at + length, st.st_size));
     if (!failed && !(mode & FALLOC_FL_KEEP_SIZE) && at + length > st.st_size)

@@ -229,6 +229,7 @@ void resized(struct inode *inode, off_t from, off_t to) {
     }
     pending->shortest = smaller(to, pending->resized ? pending->shortest : inode->durable_size);
     pending->size = to;
+    record("resize %lu %jd", inode->id, (intmax_t)to);
     pending->written_out = smaller(to, pending->written_out);
     pending->resized = journal_dirty = true;
 }
@@ -291,6 +292,7 @@ int sync_file(struct inode *inode, int fd) {
     struct stat st;
     if (fstat(fd, &st) != 0)
         return -errno;
+    record("durable %lu 0 %jd", inode->id, (intmax_t)st.st_size);
     sync_attributes(inode, fd);
     inode->pending.written_out = 0;
     if (inode->dirty == NULL && !inode->pending.resized && inode->durable_size == st.st_size)
@@ -313,6 +315,7 @@ int sync_file(struct inode *inode, int fd) {
 
 /* Syncs only these bytes and the size that they need, as a write through O_SYNC does. The range stays marked, which is harmless. */
 int sync_range(struct inode *inode, int fd, off_t from, off_t to) {
+    record("durable %lu %jd %jd", inode->id, (intmax_t)from, (intmax_t)to);
     int durable = durable_open(inode, O_RDWR | O_CREAT);
     if (durable < 0)
         return -errno;
@@ -349,6 +352,8 @@ int sync_directory(struct inode *inode, int fd) {
     if (dir == NULL)
         return -errno;
     sync_attributes(inode, fd);
+    if (strict)
+        record("durable %lu 0 0", inode->id);
     struct inode before = {.entries = inode->entries};
     inode->entries = NULL;
     for (struct dirent *at; (at = readdir(dir)) != NULL;) {
@@ -413,6 +418,7 @@ int commit_journal(void) {
         return 0;
     int failed = sync_below(volatile_dir, false);
     journal_dirty = failed != 0;
+    record("commit");
     return failed;
 }
 

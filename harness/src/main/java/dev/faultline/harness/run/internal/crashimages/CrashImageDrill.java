@@ -1,0 +1,182 @@
+package dev.faultline.harness.run.internal.crashimages;
+
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.cluster.internal.ContainerData;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.internal.trap.DiskHelper;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.connection.Connections;
+import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.capture.PacketCapture;
+import dev.faultline.harness.run.internal.crashimages.ImageCheck.Result;
+import dev.faultline.harness.run.internal.crashimages.ImageServer.ClockOffset;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the load of a run with {@code --crash-images}, checks the images afterwards, and keeps those that fail. */
+public final class CrashImageDrill implements Participant {
+    /** The name of the steps that report its progress. */
+    public static final String STEP = "crashes";
+
+    private static final Logger LOG = LoggerFactory.getLogger(CrashImageDrill.class);
+    private static final String RECORDED_CALLS = "/var/tmp/faultline-recorded-calls";
+
+    private final Test test;
+    private final Connections connections;
+    private final RunFolder folder;
+    private final Progress progress;
+    private final BooleanSupplier stopped;
+    private final List<Failure> failures = new ArrayList<>();
+    private @Nullable RecordedWrites writes;
+    private @Nullable ClockOffset offsetBefore;
+    private long origin;
+
+    public CrashImageDrill(
+            Test test, Connections connections, RunFolder folder, Progress progress, BooleanSupplier stopped) {
+        this.test = test;
+        this.connections = connections;
+        this.folder = folder;
+        this.progress = progress;
+        this.stopped = stopped;
+    }
+
+    private boolean isStrict() {
+        return test.settings().get(Setting.CRASH_SHAPES).contains("lose-strict");
+    }
+
+    @Override
+    public void beforeLoad(Field field) {
+        writes = new RecordedWrites(test.workload(), field.clock());
+        try (ImageServer server = new ImageServer(field)) {
+            offsetBefore = server.clockOffset();
+            // The kernel may still have mapped pages of the set-up.
+            server.node().shell().exec("sync", "-f", Guests.DISK).orThrow();
+            DiskHelper disk = DiskHelper.on(field.cluster(), server.node());
+            disk.command(isStrict() ? "strict" : "journal");
+            disk.command("record");
+        }
+    }
+
+    @Override
+    public void loadStarted(Field field, long origin) {
+        this.origin = origin;
+    }
+
+    @Override
+    public ClientProcess observe(ClientProcess client) {
+        return Objects.requireNonNull(writes).observe(client);
+    }
+
+    @Override
+    public void afterLoad(Field field) {
+        if (stopped.getAsBoolean()) {
+            return;
+        }
+        Clock clock = field.clock();
+        long began = clock.nanos();
+        try (ImageServer server = new ImageServer(field);
+                ImageClient client = new ImageClient(
+                        (process, thread) -> connections.open(server.node(), thread, test.opTimeout()), clock)) {
+            DiskRecording disk = endRecording(server.node());
+            ClockOffset offset = server.clockOffset().including(Objects.requireNonNull(offsetBefore));
+            ImageCheck check = new ImageCheck(
+                    test,
+                    clock,
+                    server,
+                    client,
+                    Objects.requireNonNull(writes),
+                    offset,
+                    stopped,
+                    test.recoveryTime(),
+                    true);
+            ImageSearch search = new ImageSearch(disk, check, (image, result) -> keep(field, check, image, result));
+            try {
+                if (disk.hasAttributes()) {
+                    throw new IllegalStateException("the server uses extended attributes, which images lack");
+                }
+                server.takeOver(new ImageFiles(CrashImage.durable(disk, 0)));
+                search.run(
+                        clock.nanos()
+                                + test.settings().get(Setting.CRASH_IMAGES).toNanos(),
+                        progress);
+                server.handBack();
+            } catch (RuntimeException e) {
+                LOG.info("the check of crash images ended early", e);
+                search.doubt("the check of crash images ended early: " + e.getMessage());
+            }
+            CrashImagesRecord record = search.toRecord(failures, (clock.nanos() - began) / 1_000_000);
+            record.write(folder);
+            progress.step(
+                    STEP,
+                    record.distinct() + " crash images checked, " + record.secondStarts() + " with a second start",
+                    record.millis());
+        }
+    }
+
+    private DiskRecording endRecording(Node node) {
+        new DiskHelper(node.shell()).command("end-recording");
+        Path copy = folder.path().resolve("recorded-calls.tmp");
+        node.shell().download(RECORDED_CALLS, copy);
+        try {
+            List<String> lines = Files.readAllLines(copy);
+            Files.delete(copy);
+            return new DiskRecording(lines, isStrict());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The archive and the script may hold secrets, so they lie among the captures, which are never passed on with a run. */
+    private void keep(Field field, ImageCheck check, CrashImage image, Result result) {
+        String name = "crash-image-" + (failures.size() + 1);
+        Path archive = folder.captures().resolve(name + ".tar.gz");
+        Path script = folder.captures().resolve(name + ".sh");
+        String command = null;
+        try {
+            PacketCapture.createPrivate(folder.captures());
+            check.server().archive(new ImageFiles(image), archive);
+            Files.writeString(
+                    script,
+                    ((ContainerData) field.cluster())
+                            .startScript(
+                                    check.server().node(), test.system().ports().client()));
+            command = (script.toFile().setExecutable(true) ? "" : "sh ") + Words.inShell(script.toString());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the crash image could not be kept", e);
+        }
+        ImageDiagnosis diagnosis = new ImageDiagnosis(image);
+        long toHistory = check.offset().min() - origin;
+        failures.add(new Failure(
+                result.kind() == ImageCheck.Kind.VIOLATED
+                        ? test.workload().checker(test.options()).name()
+                        : "restart",
+                ImageSearch.key(image, result),
+                (result.second() ? "after a power failure, further writes and a kill, " : "after a power failure, ")
+                        + result.summary(),
+                diagnosis.text(),
+                image.nanos() + toHistory,
+                diagnosis.calls(toHistory),
+                result.log().stream().map(Secrets::mask).toList(),
+                command == null ? null : folder.path().relativize(archive).toString(),
+                command));
+    }
+}

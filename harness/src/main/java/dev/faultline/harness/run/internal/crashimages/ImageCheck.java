@@ -1,0 +1,193 @@
+package dev.faultline.harness.run.internal.crashimages;
+
+import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.history.EventType;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.client.UnreadableData;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.crashimages.ImageServer.ClockOffset;
+import dev.faultline.harness.run.internal.crashimages.RecordedWrites.Prefix;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Starts the server on an image, reads, and runs the workload's checker.
+ *
+ * @param limit how long the server may take to answer a read
+ * @param patient whether the server gets several starts, is read only when it is ready, and may show its data late
+ */
+record ImageCheck(
+        Test test,
+        Clock clock,
+        ImageServer server,
+        ImageClient client,
+        RecordedWrites writes,
+        ClockOffset offset,
+        BooleanSupplier stopped,
+        Duration limit,
+        boolean patient) {
+    private static final int PATIENT_STARTS = 3;
+    private static final Duration STALE_MAX = Duration.ofSeconds(3);
+    private static final long PAUSE_NANOS_MIN = 1_000_000;
+    private static final long PAUSE_NANOS_MAX = 200_000_000;
+
+    enum Kind {
+        PASSED,
+        /** The server answered, but the checker could not decide, as when nothing was acknowledged yet. */
+        UNDECIDED,
+        VIOLATED,
+        EXITED,
+        /** The server refused a read until the limit. */
+        REFUSED,
+        /** The server did not answer, or did not become ready, which a busy machine can cause too. */
+        SILENT
+    }
+
+    /** @param second whether it comes from the second start */
+    record Result(Kind kind, String summary, boolean second, List<String> log) {
+        Result(Kind kind, String summary) {
+            this(kind, summary, false, List.of());
+        }
+
+        boolean failed() {
+            return kind != Kind.PASSED && kind != Kind.UNDECIDED;
+        }
+    }
+
+    ImageCheck hurried(Duration shorter) {
+        return new ImageCheck(test, clock, server, client, writes, offset, stopped, shorter, false);
+    }
+
+    Result check(CrashImage image, boolean twice) {
+        return check(image, new ImageFiles(image), () -> twice);
+    }
+
+    /** @param twice decides after the first reads whether to write, kill, start and read again */
+    Result check(CrashImage image, ImageFiles files, BooleanSupplier twice) {
+        Prefix prefix = writes.before(
+                image.nanos() + offset.min(),
+                image.nanos() + offset.max(),
+                test.seed().fork("keys").fork(image.sync()).dice());
+        List<Event> events = new ArrayList<>(prefix.events());
+        server.build(files);
+        Result result = startAndRead(events, prefix.reads());
+        boolean second = !result.failed() && !prefix.later().isEmpty() && twice.getAsBoolean();
+        if (second) {
+            prefix.later().forEach(write -> add(events, write, client.invoke(write)));
+            kill();
+            result = startAndRead(events, prefix.reads());
+        }
+        return new Result(result.kind, result.summary, second, kill());
+    }
+
+    /** The client goes second, because some servers tidy up their files when the last connection closes. */
+    private List<String> kill() {
+        List<String> log = server.kill().log();
+        client.close();
+        return log;
+    }
+
+    private Result startAndRead(List<Event> events, Set<Operation> reads) {
+        for (int starts = 1; ; starts++) {
+            server.start();
+            Result result = patient ? readPatiently(events, reads) : read(events, reads);
+            if (!patient || result.kind != Kind.EXITED || starts == PATIENT_STARTS) {
+                return result;
+            }
+            kill();
+        }
+    }
+
+    private Result readPatiently(List<Event> events, Set<Operation> reads) {
+        if (!Await.until(
+                clock,
+                limit,
+                Duration.ofMillis(50),
+                () -> hasExited() || test.system().ready(server.node()))) {
+            return new Result(Kind.SILENT, "the server was not ready within " + Excerpts.seconds(limit));
+        }
+        Result result = read(events, reads);
+        for (long end = clock.nanos() + STALE_MAX.toNanos(); result.kind == Kind.VIOLATED && clock.nanos() < end; ) {
+            clock.pause(PAUSE_NANOS_MAX);
+            result = read(events, reads);
+        }
+        return result;
+    }
+
+    private boolean hasExited() {
+        if (stopped.getAsBoolean()) {
+            throw new IllegalStateException("the run was stopped");
+        }
+        return server.status().exitCode() >= 0;
+    }
+
+    private Result read(List<Event> before, Set<Operation> reads) {
+        List<Event> events = new ArrayList<>(before);
+        for (Operation read : reads) {
+            Optional<Result> failure = readInto(events, read);
+            if (failure.isPresent()) {
+                return failure.get();
+            }
+        }
+        Verdict verdict = test.workload().checker(test.options()).check(History.of(events));
+        if (verdict instanceof Invalid invalid) {
+            return new Result(Kind.VIOLATED, invalid.witness().summary());
+        }
+        boolean acknowledged = before.stream().anyMatch(event -> event.type() == EventType.OK);
+        return new Result(verdict instanceof Valid && acknowledged ? Kind.PASSED : Kind.UNDECIDED, "");
+    }
+
+    /** Repeats a read until it succeeds, and otherwise returns why it does not. */
+    private Optional<Result> readInto(List<Event> events, Operation read) {
+        for (long began = clock.nanos(); ; ) {
+            long sent = clock.nanos();
+            Completion reply = client.invoke(read);
+            long now = clock.nanos();
+            if (reply.outcome() == Completion.Outcome.OK) {
+                add(events, read, reply);
+                return Optional.empty();
+            }
+            String error = Excerpts.line(Secrets.mask(String.valueOf(reply.error())));
+            if (error.startsWith(UnreadableData.SAID)) {
+                return Optional.of(new Result(Kind.VIOLATED, "a read returned " + error));
+            }
+            if (hasExited()) {
+                return Optional.of(new Result(
+                        Kind.EXITED,
+                        "the server exits with code " + server.status().exitCode()));
+            }
+            if (now - began >= limit.toNanos()) {
+                Kind kind = now - sent < test.opTimeout().toNanos() / 2 ? Kind.REFUSED : Kind.SILENT;
+                return Optional.of(
+                        new Result(kind, "reads failed for " + Excerpts.seconds(limit) + " (" + error + ")"));
+            }
+            clock.pause(Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN + (now - began) / 4));
+        }
+    }
+
+    private static void add(List<Event> events, Operation operation, Completion completion) {
+        int process = events.size();
+        long last = events.isEmpty() ? 0 : events.get(process - 1).time();
+        if (completion.outcome() != Completion.Outcome.FAIL) {
+            events.add(Event.invoke(process, operation.function(), operation.value())
+                    .at(last + 1));
+        }
+        if (completion.outcome() == Completion.Outcome.OK) {
+            events.add(
+                    Event.ok(process, operation.function(), completion.value()).at(last + 2));
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package dev.faultline.harness.run.internal.crashimages;
+
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.crashimages.ImageCandidates.Candidate;
+import dev.faultline.harness.run.internal.crashimages.ImageCandidates.Subject;
+import dev.faultline.harness.run.internal.crashimages.ImageCheck.Kind;
+import dev.faultline.harness.run.internal.crashimages.ImageCheck.Result;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Coverage;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
+import dev.faultline.harness.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Checks images until the time is over. A hurried check only raises a suspicion. The server is accused if a patient check fails too, and
+ * if it still passes the control, which is the synced state from before the load.
+ */
+final class ImageSearch {
+    /** A start is suspicious if it takes this many times as long as that of the control. */
+    private static final int SLOWDOWN = 10;
+
+    private static final Duration HURRIED_MIN = Duration.ofSeconds(1);
+    private static final Duration TO_MINIMIZE = Duration.ofSeconds(20);
+    private static final Duration REPORTS_APART = Duration.ofMinutes(1);
+    private static final int FAILURES_MAX = 5;
+
+    private final DiskRecording disk;
+    private final ImageCheck patient;
+    private final Clock clock;
+    private final List<String> shapes;
+    private final BiConsumer<CrashImage, Result> onFailure;
+    private final Map<Subject, Counts> coverage = new TreeMap<>(
+            Comparator.comparing(Subject::file).thenComparing(Subject::call).thenComparing(Subject::shape));
+
+    /** The latest sync at which each image was checked. */
+    private final Map<UUID, Integer> checked = new HashMap<>();
+
+    private final Map<String, Integer> recoveries = new HashMap<>();
+    private final Set<String> failedPatterns = new HashSet<>();
+    private final Set<String> failures = new HashSet<>();
+    private final List<String> doubts = new ArrayList<>();
+    private Duration hurriedLimit = HURRIED_MIN;
+    private int secondStarts;
+    private int unrepeated;
+
+    private static final class Counts {
+        int possible;
+        int passed;
+        int failed;
+    }
+
+    ImageSearch(DiskRecording disk, ImageCheck patient, BiConsumer<CrashImage, Result> onFailure) {
+        this.disk = disk;
+        this.patient = patient;
+        this.clock = patient.clock();
+        this.shapes = patient.test().settings().get(Setting.CRASH_SHAPES);
+        this.onFailure = onFailure;
+    }
+
+    void run(long deadline, Progress progress) {
+        Test test = patient.test();
+        List<Candidate> candidates = new ImageCandidates(disk, shapes)
+                .inOrder(test.seed().fork("images").dice());
+        candidates.forEach(candidate -> counts(candidate).possible++);
+        int failuresMax = test.settings().find(Setting.STOP_ON_VIOLATION).orElse(true) ? 1 : FAILURES_MAX;
+        checkControl();
+        long reportedAt = clock.nanos();
+        for (Candidate candidate : candidates) {
+            if (!failedPatterns.contains(candidate.pattern())) {
+                check(candidate);
+            }
+            long now = clock.nanos();
+            if (now >= deadline
+                    || failures.size() == failuresMax
+                    || patient.stopped().getAsBoolean()) {
+                return;
+            }
+            if (now - reportedAt >= REPORTS_APART.toNanos()) {
+                progress.step(
+                        CrashImageDrill.STEP,
+                        distinct() + " crash images checked so far",
+                        (now - reportedAt) / 1_000_000);
+                reportedAt = now;
+            }
+        }
+    }
+
+    private Counts counts(Candidate candidate) {
+        return coverage.computeIfAbsent(candidate.subject(), any -> new Counts());
+    }
+
+    private void checkControl() {
+        long began = clock.nanos();
+        Result result = patient.check(CrashImage.durable(disk, 0), false);
+        if (result.failed()) {
+            throw new IllegalStateException(
+                    "even on a copy of the synced files from before the load, " + result.summary()
+                            + result.log().stream()
+                                    .reduce((first, last) -> last)
+                                    .map(line -> " (log: " + Excerpts.line(Secrets.mask(line)) + ")")
+                                    .orElse(""));
+        }
+        hurriedLimit = HURRIED_MIN.plusNanos(SLOWDOWN * (clock.nanos() - began));
+    }
+
+    private ImageCheck hurried() {
+        return patient.hurried(Collections.min(List.of(hurriedLimit, patient.limit())));
+    }
+
+    private void check(Candidate candidate) {
+        CrashImage image = candidate.image().get().latest();
+        ImageFiles files = new ImageFiles(image);
+        UUID identity = files.identity();
+        Counts counts = counts(candidate);
+        int earlier = checked.getOrDefault(identity, -1);
+        Kind kind = Kind.UNDECIDED;
+        if (earlier < image.sync()) {
+            checked.put(identity, image.sync());
+            Result result = hurried().check(image, files, () -> isNewRecovery(candidate, files));
+            secondStarts += result.second() && earlier < 0 ? 1 : 0;
+            kind = result.failed() ? examine(image, result) : result.kind();
+        }
+        if (kind != Kind.PASSED && kind != Kind.UNDECIDED) {
+            failedPatterns.add(candidate.pattern());
+            counts.failed += kind == Kind.SILENT ? 0 : 1;
+        } else if (earlier >= 0) {
+            counts.possible--;
+        } else if (kind == Kind.PASSED) {
+            counts.passed++;
+        }
+    }
+
+    /** A recovery that repairs nothing can be wrong too, so the image's pattern counts. Known ones are repeated ever more rarely. */
+    private boolean isNewRecovery(Candidate candidate, ImageFiles files) {
+        String recovery = candidate.pattern() + files.changesIn(patient.server().listFiles());
+        return Integer.bitCount(recoveries.merge(recovery, 1, Integer::sum)) == 1;
+    }
+
+    /** The patient check may take the whole recovery time, so it is made on the smallest image first. */
+    private Kind examine(CrashImage image, Result suspicion) {
+        long end = clock.nanos() + TO_MINIMIZE.toNanos();
+        CrashImage smallest = ImageDiagnosis.minimize(
+                image,
+                shapes,
+                smaller -> hurried().check(smaller, suspicion.second()).kind() == suspicion.kind(),
+                () -> clock.nanos() < end && !patient.stopped().getAsBoolean());
+        if (failures.contains(key(smallest, suspicion))) {
+            return suspicion.kind();
+        }
+        Result result = patient.check(smallest, suspicion.second());
+        if (!result.failed() && !smallest.equals(image)) {
+            smallest = image;
+            result = patient.check(image, suspicion.second());
+        }
+        checkControl();
+        if (!result.failed()) {
+            unrepeated += suspicion.kind() == Kind.VIOLATED || suspicion.kind() == Kind.EXITED ? 1 : 0;
+        } else if (result.kind() == Kind.SILENT
+                || (result.kind() == Kind.REFUSED && hurriedLimit.compareTo(patient.limit()) > 0)) {
+            doubts.add("on a crash image, " + result.summary() + "; " + new ImageDiagnosis(smallest).text());
+            return Kind.SILENT;
+        } else if (failures.add(key(smallest, result))) {
+            onFailure.accept(smallest, result);
+        }
+        return result.kind();
+    }
+
+    static String key(CrashImage image, Result result) {
+        return (result.kind() == Kind.VIOLATED ? "wrong data" : "no service")
+                + (result.second() ? " at the second start" : "")
+                + (image.lost().isEmpty() ? "" : " after " + new ImageDiagnosis(image).key());
+    }
+
+    private int distinct() {
+        return coverage.values().stream()
+                .mapToInt(counts -> counts.passed + counts.failed)
+                .sum();
+    }
+
+    void doubt(String sentence) {
+        doubts.add(Secrets.mask(sentence));
+    }
+
+    CrashImagesRecord toRecord(List<Failure> found, long millis) {
+        List<Coverage> rows = new ArrayList<>();
+        coverage.forEach((subject, counts) -> rows.add(new Coverage(
+                subject.call(), subject.file(), subject.shape(), counts.possible, counts.passed, counts.failed)));
+        rows.removeIf(row -> row.possible() == 0);
+        return new CrashImagesRecord(distinct(), secondStarts, millis, rows, found, leftOut(), doubts);
+    }
+
+    private List<String> leftOut() {
+        List<String> lines = new ArrayList<>();
+        Stream.of("torn", "reorder")
+                .filter(shape -> !shapes.contains(shape))
+                .forEach(shape -> lines.add("crash images of the shape " + shape + ": it was not requested"));
+        List<String> unseen = Stream.of("write", "resize", "create", "rename", "delete")
+                .filter(call -> coverage.keySet().stream()
+                        .noneMatch(subject -> subject.call().equals(call)))
+                .toList();
+        if (!unseen.isEmpty()) {
+            lines.add("crashes at " + String.join(", ", unseen) + ": the load never reached such a file call");
+        }
+        if (!disk.coversWholeLoad()) {
+            lines.add("crashes late in the load: the recording reached its size limit");
+        }
+        if (unrepeated > 0) {
+            lines.add("the first seconds after a start: " + unrepeated
+                    + " of the images passed only with more time or another start");
+        }
+        return lines;
+    }
+}

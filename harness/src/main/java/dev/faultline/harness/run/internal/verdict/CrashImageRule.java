@@ -1,0 +1,71 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Coverage;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The rule that the server recovers its data from every crash image. */
+final class CrashImageRule {
+    private CrashImageRule() {}
+
+    static List<Result> check(StoredRun run) {
+        if (!run.test().settings().containsKey(Setting.CRASH_IMAGES.name())) {
+            return List.of();
+        }
+        CrashImagesRecord images = CrashImagesRecord.read(run.folder()).orElse(null);
+        if (images == null) {
+            return List.of(new Result.Doubt(Cause.IMAGES_UNDECIDED, "the run ended before it checked a crash image"));
+        }
+        if (!images.failures().isEmpty()) {
+            return violation(images.failures());
+        }
+        List<Result> results = new ArrayList<>(Result.doubts(Cause.IMAGES_UNDECIDED, images.doubts().stream()));
+        if (images.distinct() == 0 && results.isEmpty()) {
+            results.add(
+                    new Result.Doubt(Cause.IMAGES_UNDECIDED, "no acknowledged write was read back from a crash image"));
+        }
+        results.addAll(Result.evidence(
+                images.distinct(),
+                "acknowledged writes were read back from " + NameList.count(images.distinct(), "crash image")));
+        int unchecked = images.coverage().stream().mapToInt(Coverage::possible).sum() - images.distinct();
+        if (unchecked > 0) {
+            results.add(new Result.NotChecked(
+                    "up to " + NameList.count(unchecked, "more crash image") + " (see crash-images.json)"));
+        }
+        images.leftOut().forEach(line -> results.add(new Result.NotChecked(line.replaceFirst(": (.*)", " ($1)"))));
+        return results;
+    }
+
+    private static List<Result> violation(List<Failure> failures) {
+        Failure first = failures.get(0);
+        Map<String, Integer> anomalies = new LinkedHashMap<>();
+        failures.forEach(failure -> anomalies.put(failure.key(), 1));
+        Verdict verdict = Verdict.invalid(Witness.of(first.summary()));
+        List<Result> results = new ArrayList<>(List.of(new Result.Check(
+                new Finding("crash-image", verdict, Map.of("anomalies", anomalies)), Cause.BAD_CRASH_IMAGE)));
+        for (Failure failure : failures) {
+            if (!failure.equals(first)) {
+                results.add(new Result.Remark("also, " + failure.summary()));
+            }
+            results.add(new Result.Remark(failure.diagnosis()));
+            if (failure.check().equals("restart")) {
+                failure.log().stream()
+                        .skip(Math.max(0, failure.log().size() - Excerpts.LOG_LINES))
+                        .forEach(line -> results.add(new Result.Remark("log: " + Excerpts.line(line))));
+            }
+            if (failure.command() != null) {
+                results.add(new Result.Remark("to start the server on this image: " + failure.command()));
+            }
+        }
+        return results;
+    }
+}
