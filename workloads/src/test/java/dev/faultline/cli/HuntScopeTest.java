@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
 import dev.faultline.hunt.internal.Guarantees;
@@ -17,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +45,7 @@ class HuntScopeTest {
                 .scope(
                         ComposeSystem.read(file, "compose.yaml", Map.of()).system(),
                         Words.byName(known, Workload::name),
-                        new DockerSource());
+                        new UnprobedDocker());
     }
 
     private Scope.Reach reach(String... faults) throws IOException {
@@ -72,5 +77,28 @@ class HuntScopeTest {
 
         assertThat(reach.imageShapes()).isEmpty();
         assertThat(reach.traps()).containsExactly(TrapEffect.LOSE);
+    }
+
+    /** Docker's capabilities, whatever this machine supports. */
+    private static final class UnprobedDocker implements ProviderSource {
+        @Override
+        public String name() {
+            return "docker";
+        }
+
+        @Override
+        public Optional<String> missing() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Set<Capability> capabilities() {
+            return new DockerSource().capabilities();
+        }
+
+        @Override
+        public Provider ready(Optional<String> image, Steps steps) {
+            throw new UnsupportedOperationException();
+        }
     }
 }

@@ -182,6 +182,15 @@ class CrashPointsIT {
     }
 
     @Test
+    void with_disk_faults_a_hunt_finds_the_empty_file_in_a_crash_image() throws Exception {
+        Harness hunt = run(1, "hunt --faults=disk --budget=3m --recovery-time=10s --seed=1", system(IN_PLACE));
+
+        assertThat(hunt.output())
+                .contains("crash-images", "shows:  crash-image: ", "cause:  ", "start:  ")
+                .doesNotContain("--trap");
+    }
+
+    @Test
     void a_hunt_repeats_a_sweep_whose_census_has_failed() throws Exception {
         Harness hunt = run(1, "hunt --budget=8m --recovery-time=10s --seed=1", system("touch state"));
 

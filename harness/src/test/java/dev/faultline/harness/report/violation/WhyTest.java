@@ -14,6 +14,9 @@ import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
 import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Call;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,5 +125,33 @@ class WhyTest {
         assertThat(why.markers().get(0).at())
                 .isEqualTo(RunReader.read(folder).faults().faults().get(0).healStart());
         assertThat(text(why)).contains("first error bad checksum", "exiting", "It exited 3 times.");
+    }
+
+    @Test
+    void a_crash_image_shows_what_became_of_each_file_call() {
+        List<Call> calls = List.of(
+                new Call(5, "write", "<db>", "16 bytes at 8208 of <db>", State.DROPPED),
+                new Call(5, "write", "<db>", "8 bytes at 0 of <db>", State.KEPT),
+                new Call(7, "sync", "<db>", "sync of <db>", State.DROPPED));
+        var failure = new CrashImagesRecord.Failure(
+                "restart",
+                "key",
+                "the server exits",
+                "no sync between them",
+                7,
+                calls,
+                List.of("bad record"),
+                "image",
+                "sh start.sh");
+        new CrashImagesRecord(4, 0, 1, List.of(), List.of(failure), List.of(), List.of()).write(folder);
+
+        assertThat(text(why("crash-image", Map.of())))
+                .contains(
+                        "Dropped 16 bytes at 8208 of &lt;db&gt;",
+                        "Kept without a sync 8 bytes",
+                        "Interrupted sync",
+                        "no sync between them",
+                        "sh start.sh",
+                        "bad record");
     }
 }

@@ -106,7 +106,9 @@ public final class Coverage {
                 .map(CrashImagesRecord.Failure::diagnosis)
                 .findFirst();
         if (diagnosis.isPresent()) {
-            return new Finding(round, shown, optional, 1, true, null, diagnosis.get());
+            List<String> powerFailures =
+                    scope.faultWords().stream().filter(Guarantees::bringsImages).toList();
+            return new Finding(round, shown, powerFailures, 1, true, null, diagnosis.get());
         }
         Optional<TrapSearch> search = pairs.searchOf(round);
         int attempt = search.map(one -> round.number() - one.origin.number()).orElse(0);
@@ -244,7 +246,9 @@ public final class Coverage {
         add(
                 lines,
                 "faults that were not proved to take effect in a conclusive round",
-                names(faults, count -> count == 0));
+                names(faults, count -> count == 0).stream()
+                        .filter(word -> images.checked() == 0 || !Guarantees.bringsImages(word))
+                        .toList());
         add(lines, "checks that held in no conclusive round", names(checks, state -> state != CheckCoverage.REACHED));
         if (missedFailovers > 0) {
             long rounds = styles.getOrDefault(Style.FAILOVER.word(), Tally.NONE).rounds();

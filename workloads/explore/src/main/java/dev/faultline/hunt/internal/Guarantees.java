@@ -123,6 +123,10 @@ public record Guarantees(
         return scope;
     }
 
+    static boolean bringsImages(String fault) {
+        return IMAGES_OF.containsKey(fault);
+    }
+
     private List<String> imageShapes(
             SystemUnderTest system, List<Check> checks, int size, ProviderSource provider, List<String> leftOut) {
         List<String> shapes = faults.stream()

@@ -38,7 +38,7 @@ final class LoadTurns {
         return new Progress() {
             @Override
             public void step(String name, String detail, long millis) {
-                if (name.equals(PointSweep.STEP) || name.equals("images")) {
+                if (name.equals(PointSweep.STEP) || name.equals("crashing")) {
                     ofSweep.accept(name, detail);
                 }
             }

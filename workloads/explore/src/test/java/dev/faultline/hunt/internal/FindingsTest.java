@@ -3,12 +3,15 @@ package dev.faultline.hunt.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.workloads.register.Register;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -96,5 +99,28 @@ class FindingsTest {
                 .extracting(found -> found.round().number())
                 .containsExactly(1, 2, 4);
         assertThat(findings.examples().values()).containsExactly(List.of("a"), List.of("b"), List.of("c", "d"));
+    }
+
+    private static Findings.Violation trapped(int number, String... traps) {
+        TestBuilder test = new TestBuilder(new SingleLeader(), new Register())
+                .settings(TestSettings.DEFAULTS.with(Setting.TRAP, List.of(traps)), Path::toString)
+                .provider("docker", kind -> true, false);
+        return new Findings.Violation(round(number, "lost").round(), test.build(new Seed(1)), Map.of());
+    }
+
+    @Test
+    void a_symptom_is_listed_once_for_each_confirmed_trap() {
+        Findings findings = new Findings(List.of());
+        findings.add(trapped(1, "kill everywhere"), 1);
+        findings.add(trapped(2, "kill write log 1 during load", "kill rename db 1 during restart"), 1);
+        findings.add(trapped(3, "kill write log 1 during load"), 1);
+        findings.add(trapped(4, "kill everywhere"), 4);
+        findings.add(trapped(5, "kill delete log 1 during load"), 4);
+        findings.add(trapped(7, "kill write log 12 during restart"), 6);
+        findings.add(round(8, "lost"), 6);
+
+        assertThat(findings.examples().keySet())
+                .extracting(found -> found.round().number())
+                .containsExactly(3, 5);
     }
 }

@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -215,17 +216,27 @@ public final class PointSweep {
         long since = field.clock().nanos() - reportedAt;
         if (since >= REPORTS_APART_NANOS) {
             reportedAt += since;
-            long sprung = trials.done().stream()
+            long sprung = countOnce(trials.done().stream()
                     .filter(trial -> trial.fault() != null)
-                    .map(Trial::pair)
-                    .distinct()
-                    .count();
+                    .map(Trial::pair));
             progress.step(
                     STEP,
-                    "traps have sprung at " + sprung + " of "
-                            + order.pairs(census.points()).size() + " pairs of crash point and effect",
+                    "traps have sprung at " + sprung + " of " + countOnce(order.pairs(census.points()).stream())
+                            + " pairs of crash point and effect",
                     since / 1_000_000);
         }
+    }
+
+    /** A call counts once with each effect, however it was provoked, and only if its file holds data. */
+    private long countOnce(Stream<Pair> pairs) {
+        Set<List<String>> withData = census.points().stream()
+                .filter(Point::holdsData)
+                .map(point -> List.of(point.call(), point.file()))
+                .collect(Collectors.toSet());
+        return pairs.filter(pair -> withData.contains(List.of(pair.call(), pair.file())))
+                .map(pair -> List.of(pair.effect(), pair.call(), pair.file()))
+                .distinct()
+                .count();
     }
 
     /** Some damage shows only at the next restart, or needs a write to be torn in the right place, so the traps are repeated. */
@@ -325,11 +336,11 @@ public final class PointSweep {
                         one.read() || readLater))
                 .toList();
         List<Pair> pairs = order.pairs(points);
-        Set<Pair> counted = all.stream().filter(Trial::counts).map(Trial::pair).collect(Collectors.toSet());
-        long unchecked = pairs.stream().filter(pair -> !counted.contains(pair)).count();
+        long total = countOnce(pairs.stream());
+        long unchecked = total
+                - countOnce(all.stream().filter(Trial::counts).map(Trial::pair).filter(pairs::contains));
         if (unchecked > 0) {
-            SkippedChecks.add(
-                    folder, unchecked + " of " + pairs.size() + " pairs of crash point and effect (see sweep.json)");
+            SkippedChecks.add(folder, unchecked + " of " + total + " pairs of crash point and effect (see sweep.json)");
         }
         leftOut.forEach(line -> SkippedChecks.add(folder, line.replaceFirst(": (.*)", " ($1)")));
         new SweepRecord(points, pairs, all, leftOut.stream().distinct().toList(), steps.millis(), ending, suspects)

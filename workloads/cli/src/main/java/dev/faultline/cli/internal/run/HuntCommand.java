@@ -96,7 +96,7 @@ public final class HuntCommand implements Callable<Integer> {
             paramLabel = "NAME,...",
             description = "The workloads to run. Name only workloads that check a guarantee which the system claims"
                     + " to provide. A lock-step program gets register and set unless you name others."
-                    + " Default: the workloads that the Compose file lists, or else those that the system"
+                    + " Default: the workloads that the Compose file lists or declares, or else those that the system"
                     + " should pass with its current options.")
     String workloads = "";
 
@@ -116,7 +116,7 @@ public final class HuntCommand implements Callable<Integer> {
             paramLabel = "KIND,...",
             description = "The faults that the system claims to tolerate, or none. The word default stands for kills,"
                     + " pauses, network faults, deletions of pods, the system's maintenance actions, and kills at crash points. To add other"
-                    + " faults, list them after it, as in default,clock,disk:lose. Disk faults are injected at crash points too. You must"
+                    + " faults, list them after it, as in default,clock,disk:lose. Disk faults also bring crash images or traps. You must"
                     + " name trap:first-start and trap:lose-strict to get those.")
     String faults = "";
 
@@ -158,7 +158,7 @@ public final class HuntCommand implements Callable<Integer> {
     @Option(
             names = "--keep-going",
             description =
-                    "Uses the whole budget even after a violation, and lists each symptom once with its shortest command.")
+                    "Uses the whole budget even after a violation, and lists each finding once with its shortest command.")
     boolean keepGoing;
 
     @Option(
