@@ -170,7 +170,7 @@ public final class CrashImageDrill implements Participant {
                         ? test.workload().checker(test.options()).name()
                         : "restart",
                 ImageSearch.key(image, result),
-                (result.second() ? "after a power failure, further writes and a kill, " : "after a power failure, ")
+                (result.second() ? "after a power failure, a recovery and further writes, " : "after a power failure, ")
                         + result.summary(),
                 diagnosis.text(),
                 image.nanos() + toHistory,

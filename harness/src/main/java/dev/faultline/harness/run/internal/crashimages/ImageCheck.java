@@ -41,6 +41,7 @@ record ImageCheck(
         boolean patient) {
     private static final int PATIENT_STARTS = 3;
     private static final Duration STALE_MAX = Duration.ofSeconds(3);
+    private static final Duration PACE = Duration.ofMillis(50);
     private static final long PAUSE_NANOS_MIN = 1_000_000;
     private static final long PAUSE_NANOS_MAX = 200_000_000;
 
@@ -52,11 +53,11 @@ record ImageCheck(
         EXITED,
         /** The server refused a read until the limit. */
         REFUSED,
-        /** The server did not answer, or did not become ready, which a busy machine can cause too. */
+        /** The server did not become ready, answer a read or take a write, which a busy machine can cause too. */
         SILENT
     }
 
-    /** @param second whether it comes from the second start */
+    /** @param second whether it comes from the further writes or the second start */
     record Result(Kind kind, String summary, boolean second, List<String> log) {
         Result(Kind kind, String summary) {
             this(kind, summary, false, List.of());
@@ -72,25 +73,55 @@ record ImageCheck(
     }
 
     Result check(CrashImage image, boolean twice) {
-        return check(image, new ImageFiles(image), () -> twice);
+        server.build(new ImageFiles(image));
+        return checkBuilt(image, () -> twice);
     }
 
     /** @param twice decides after the first reads whether to write, kill, start and read again */
-    Result check(CrashImage image, ImageFiles files, BooleanSupplier twice) {
+    Result checkBuilt(CrashImage image, BooleanSupplier twice) {
         Prefix prefix = writes.before(
                 image.nanos() + offset.min(),
                 image.nanos() + offset.max(),
                 test.seed().fork("keys").fork(image.sync()).dice());
         List<Event> events = new ArrayList<>(prefix.events());
-        server.build(files);
         Result result = startAndRead(events, prefix.reads());
-        boolean second = !result.failed() && !prefix.later().isEmpty() && twice.getAsBoolean();
+        boolean second =
+                !result.failed() && prefix.later().size() == RecordedWrites.LATER_WRITES && twice.getAsBoolean();
         if (second) {
-            prefix.later().forEach(write -> add(events, write, client.invoke(write)));
-            kill();
-            result = startAndRead(events, prefix.reads());
+            result = write(events, prefix.later()).orElseGet(() -> {
+                kill();
+                return startAndRead(events, prefix.reads());
+            });
         }
         return new Result(result.kind, result.summary, second, kill());
+    }
+
+    /** Returns a failure if the server exits, or takes none of the writes. */
+    private Optional<Result> write(List<Event> events, List<Operation> operations) {
+        List<String> errors = new ArrayList<>();
+        for (Operation write : operations) {
+            Completion reply = client.invoke(write);
+            add(events, write, reply);
+            if (reply.outcome() != Completion.Outcome.OK
+                    && !test.workload().answers().contains(error(reply))) {
+                errors.add(error(reply));
+                if (Await.until(clock, limit.dividedBy(operations.size()), PACE, this::hasExited)) {
+                    return Optional.of(exit());
+                }
+            }
+        }
+        return errors.size() < operations.size()
+                ? Optional.empty()
+                : Optional.of(new Result(Kind.SILENT, "the server took no write (" + errors.get(0) + ")"));
+    }
+
+    private static String error(Completion reply) {
+        return Excerpts.line(Secrets.mask(String.valueOf(reply.error())));
+    }
+
+    private Result exit() {
+        return new Result(
+                Kind.EXITED, "the server exits with code " + server.status().exitCode());
     }
 
     /** The client goes second, because some servers tidy up their files when the last connection closes. */
@@ -112,11 +143,7 @@ record ImageCheck(
     }
 
     private Result readPatiently(List<Event> events, Set<Operation> reads) {
-        if (!Await.until(
-                clock,
-                limit,
-                Duration.ofMillis(50),
-                () -> hasExited() || test.system().ready(server.node()))) {
+        if (!Await.until(clock, limit, PACE, () -> hasExited() || test.system().ready(server.node()))) {
             return new Result(Kind.SILENT, "the server was not ready within " + Excerpts.seconds(limit));
         }
         Result result = read(events, reads);
@@ -160,14 +187,12 @@ record ImageCheck(
                 add(events, read, reply);
                 return Optional.empty();
             }
-            String error = Excerpts.line(Secrets.mask(String.valueOf(reply.error())));
+            String error = error(reply);
             if (error.startsWith(UnreadableData.SAID)) {
                 return Optional.of(new Result(Kind.VIOLATED, "a read returned " + error));
             }
             if (hasExited()) {
-                return Optional.of(new Result(
-                        Kind.EXITED,
-                        "the server exits with code " + server.status().exitCode()));
+                return Optional.of(exit());
             }
             if (now - began >= limit.toNanos()) {
                 Kind kind = now - sent < test.opTimeout().toNanos() / 2 ? Kind.REFUSED : Kind.SILENT;

@@ -1,7 +1,6 @@
 package dev.faultline.harness.run.internal.crashimages;
 
 import dev.faultline.harness.run.internal.crashimages.FileChange.Name;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,11 +114,6 @@ final class ImageFiles {
 
     String commands() {
         return commands.toString();
-    }
-
-    /** Equal for images whose files consist of the same recorded writes. */
-    UUID identity() {
-        return UUID.nameUUIDFromBytes(commands().getBytes(StandardCharsets.UTF_8));
     }
 
     /**

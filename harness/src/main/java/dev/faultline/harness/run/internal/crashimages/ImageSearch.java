@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -49,7 +48,7 @@ final class ImageSearch {
             Comparator.comparing(Subject::file).thenComparing(Subject::call).thenComparing(Subject::shape));
 
     /** The latest sync at which each image was checked. */
-    private final Map<UUID, Integer> checked = new HashMap<>();
+    private final Map<String, Integer> checked = new HashMap<>();
 
     private final Map<String, Integer> recoveries = new HashMap<>();
     private final Set<String> failedPatterns = new HashSet<>();
@@ -126,13 +125,13 @@ final class ImageSearch {
     private void check(Candidate candidate) {
         CrashImage image = candidate.image().get().latest();
         ImageFiles files = new ImageFiles(image);
-        UUID identity = files.identity();
+        String identity = patient.server().build(files);
         Counts counts = counts(candidate);
         int earlier = checked.getOrDefault(identity, -1);
         Kind kind = Kind.UNDECIDED;
         if (earlier < image.sync()) {
             checked.put(identity, image.sync());
-            Result result = hurried().check(image, files, () -> isNewRecovery(candidate, files));
+            Result result = hurried().checkBuilt(image, () -> isNewRecovery(candidate, files));
             secondStarts += result.second() && earlier < 0 ? 1 : 0;
             kind = result.failed() ? examine(image, result) : result.kind();
         }
@@ -183,7 +182,7 @@ final class ImageSearch {
 
     static String key(CrashImage image, Result result) {
         return (result.kind() == Kind.VIOLATED ? "wrong data" : "no service")
-                + (result.second() ? " at the second start" : "")
+                + (result.second() ? " one restart later" : "")
                 + (image.lost().isEmpty() ? "" : " after " + new ImageDiagnosis(image).key());
     }
 

@@ -91,8 +91,9 @@ final class ImageServer implements AutoCloseable {
         }
     }
 
-    void build(ImageFiles files) {
-        request(files.commands().stripTrailing());
+    /** Returns a hash that is equal for images with the same names and bytes. */
+    String build(ImageFiles files) {
+        return request(files.commands() + "digest").get(0);
     }
 
     void start() {

@@ -22,6 +22,8 @@ import java.util.Set;
  * it has neither synced nor acknowledged.
  */
 final class RecordedWrites {
+    static final int LATER_WRITES = 3;
+
     /** A crash endangers the latest keys most. The others take turns, so that a check does not grow with the load. */
     private static final int RECENT_KEYS = 8;
 
@@ -104,7 +106,7 @@ final class RecordedWrites {
                 .toList();
         List<Write> later = writes.stream()
                 .filter(write -> !write.failed && write.invokedAt > latest)
-                .limit(3)
+                .limit(LATER_WRITES)
                 .toList();
         Set<Operation> reads = new LinkedHashSet<>();
         for (int i = sent.size() - 1; i >= 0 && reads.size() < RECENT_KEYS; i--) {

@@ -6,6 +6,7 @@
  *   entry PATH SIZE TIME MODE UID GID [TARGET]  creates a file of any type
  *   copy AT SOURCE LENGTH                       copies recorded bytes into that file
  *   link PATH EXISTING
+ *   digest                                      prints a hash of the names, sizes and bytes since "clear"
  *   list                                        prints for each file whether the server has modified it, its size and its path
  *   start, query, kill                          go to the gate, whose answer is printed */
 #include "disk.h"
@@ -20,6 +21,7 @@
 
 static int listener = -1, gate = -1, recorded = -1, file = -1;
 static struct timespec times[2];
+static uint64_t digest;
 static int64_t began, boot; /* both on the wall clock; every recorded time is before the first */
 
 static char *decoded(char *word) {
@@ -48,8 +50,28 @@ static int print_file(const char *path, const struct stat *st, int type, struct 
     return 0;
 }
 
+static void hash(uint64_t word) {
+    digest = (digest ^ word) * 0x9e3779b97f4a7c15u;
+    digest ^= digest >> 32;
+}
+
+/* Pages of zeros do not count, so that they equal holes. */
+static void hash_file(void) {
+    static const uint64_t zeros[512];
+    for (off_t at = 0; (at = lseek(file, at, SEEK_DATA)) >= 0; at += sizeof zeros) {
+        uint64_t page[512] = {0};
+        if (pread(file, page, sizeof page, at) > 0 && memcmp(page, zeros, sizeof page) != 0) {
+            hash(at);
+            for (size_t i = 0; i < sizeof page / sizeof page[0]; i++)
+                hash(page[i]);
+        }
+    }
+    hash(lseek(file, 0, SEEK_END));
+}
+
 static void finish_file(void) {
     if (file >= 0) {
+        hash_file();
         futimens(file, times);
         close(file);
     }
@@ -63,7 +85,7 @@ static bool create(char **words) {
     times[0] = times[1] = (struct timespec){modified / 1000000000, modified % 1000000000};
     bool created;
     if (S_ISREG(mode))
-        created = (file = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600)) >= 0 && ftruncate(file, atoll(words[2])) == 0;
+        created = (file = open(path, O_RDWR | O_CREAT | O_EXCL, 0600)) >= 0 && ftruncate(file, atoll(words[2])) == 0;
     else if (S_ISDIR(mode))
         created = strcmp(path, ".") == 0 || mkdir(path, 0700) == 0;
     else
@@ -105,12 +127,18 @@ static bool perform(char **words, const char *data, const char *shared_memory) {
     if (strcmp(command, "copy") == 0)
         return copy(atoll(words[1]), atoll(words[2]), atoll(words[3]));
     finish_file();
+    for (const char *path = words[1]; *path != 0; path++)
+        hash(*path);
     if (strcmp(command, "entry") == 0)
         return create(words);
     if (strcmp(command, "link") == 0)
         return link(words[2], words[1]) == 0;
-    if (strcmp(command, "clear") == 0)
+    if (strcmp(command, "clear") == 0) {
+        digest = 0;
         return chdir(data) == 0 && empty(".");
+    }
+    if (strcmp(command, "digest") == 0)
+        return printf("%jx\n", (uintmax_t)digest) > 0;
     if (strcmp(command, "list") == 0)
         return nftw(".", print_file, 64, FTW_PHYS) == 0 || errno == ENOENT;
     if (strcmp(command, "now") == 0)
