@@ -82,7 +82,8 @@ class NamedTestsTest {
         assertThat(tests).map(DynamicTest::getDisplayName).containsExactly("too-slow", "sound", "control", "muted");
         assertThatThrownBy(tests.get(0).getExecutable()::execute)
                 .hasMessageStartingWith("INVALID")
-                .hasMessageContaining(again);
+                .hasMessageContaining(again.replace("./faultline", "faultline"))
+                .hasMessageNotContaining("./faultline");
         for (DynamicTest test : tests.subList(1, 4)) {
             test.getExecutable().execute();
         }

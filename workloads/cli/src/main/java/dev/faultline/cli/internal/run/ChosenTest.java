@@ -88,15 +88,15 @@ record ChosenTest(Path file, DeclaredTest declared) {
     }
 
     /** The command that repeats a run of this test, with the variables that the test does not set itself. */
-    String command(long seed, SystemUnderTest system, ClassPathOption classPath) {
+    String command(String program, long seed, SystemUnderTest system, ClassPathOption classPath) {
         RecordedVariables used = system.origin().map(Origin::variables).orElse(RecordedVariables.NONE);
         Map<String, String> values = new TreeMap<>(used.values());
         Set<String> secret = new TreeSet<>(used.secret());
         values.keySet().removeAll(declared.env().keySet());
         secret.removeAll(declared.env().keySet());
         return new RecordedVariables(values, used.unset(), secret)
-                .around(Words.inShell(classPath.in(List.of(
-                        Places.program(), "run", Places.fromTop(file), name(), "--seed", Long.toString(seed)))));
+                .around(Words.inShell(classPath.in(
+                        List.of(program, "run", Places.fromTop(file), name(), "--seed", Long.toString(seed)))));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.Places;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -79,6 +80,7 @@ public final class NamedRuns {
 
     private static RunResults results(ChosenTest test, String name, RunCommand run, Consumer<TestCase> cases) {
         SystemUnderTest system = run.options.resolve(run.options.seed()).system();
+        String program = run.embedded ? "faultline" : Places.program(); // A user's project has no launcher of its own.
         return new RunResults(
                 name,
                 cases,
@@ -86,7 +88,7 @@ public final class NamedRuns {
                 run.notes,
                 test.knownBugs(),
                 (seed, stored) ->
-                        name.equals(test.name()) ? test.command(seed, system, run.options.classPath) : stored);
+                        name.equals(test.name()) ? test.command(program, seed, system, run.options.classPath) : stored);
     }
 
     private static void printTable(List<TestCase> tests, Console console) {

@@ -22,7 +22,8 @@ class ChosenTestTest {
         ChosenTest test = ChosenTest.allIn(file).get(0);
         var options = test.toRun(List.of(), new ClassPathOption()).options;
 
-        assertThat(test.command(7, options.resolve(options.seed()).system(), options.classPath))
+        assertThat(test.command(
+                        "./faultline", 7, options.resolve(options.seed()).system(), options.classPath))
                 .contains(" PATH=")
                 .doesNotContain("SYNC", "DB_PASSWORD")
                 .endsWith(" mine --seed 7");
