@@ -28,14 +28,8 @@ final class Caller {
     private Caller() {}
 
     static String again(long seed) {
-        List<StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(all -> all.filter(frame -> !frame.getDeclaringClass().equals(Chaos.class)
-                                && !frame.getDeclaringClass().equals(ChaosContainers.class)
-                                && !frame.getDeclaringClass().equals(Caller.class))
-                        .toList());
-        Optional<StackFrame> test = frames.stream()
-                .filter(frame -> method(frame).filter(Caller::isTest).isPresent())
-                .findFirst();
+        List<StackFrame> frames = frames();
+        Optional<StackFrame> test = testAmong(frames);
         if (test.isPresent()) {
             return byBuild(test.get().getDeclaringClass(), test.get().getMethodName(), seed);
         }
@@ -52,16 +46,22 @@ final class Caller {
 
     /** The calling test as {@code Class#method}, or else the method that called {@link Chaos}. */
     static String name() {
-        List<StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(all -> all.dropWhile(
-                                frame -> Set.of(Caller.class, RecordedResults.class, Chaos.class, ChaosContainers.class)
-                                        .contains(frame.getDeclaringClass()))
-                        .toList());
-        StackFrame caller = frames.stream()
-                .filter(frame -> method(frame).filter(Caller::isTest).isPresent())
-                .findFirst()
-                .orElse(frames.get(0));
+        List<StackFrame> frames = frames();
+        StackFrame caller = testAmong(frames).orElse(frames.get(0));
         return caller.getClassName() + "#" + caller.getMethodName();
+    }
+
+    private static List<StackFrame> frames() {
+        Set<Class<?>> own = Set.of(Caller.class, RecordedResults.class, Runs.class, Chaos.class, ChaosContainers.class);
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(all -> all.filter(frame -> !own.contains(frame.getDeclaringClass()))
+                        .toList());
+    }
+
+    private static Optional<StackFrame> testAmong(List<StackFrame> frames) {
+        return frames.stream()
+                .filter(frame -> method(frame).filter(Caller::isTest).isPresent())
+                .findFirst();
     }
 
     private static String byBuild(Class<?> type, String method, long seed) {

@@ -5,27 +5,20 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Write;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
-import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.junit.internal.LambdaLoad;
 import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.store.VerdictKind;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
 import dev.faultline.harness.store.internal.CheckRecord.When;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.NamedCheck;
-import dev.faultline.harness.system.internal.NamedCheck.Answer;
 import dev.faultline.harness.system.internal.UserAssertions;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -76,7 +69,7 @@ public final class Chaos {
     public static Chaos test(SystemUnderTest system, Workload<?> workload) {
         return new Chaos(system, workload, (chaos, provider) -> {
             ChaosRun run = chaos.execute(provider);
-            return run.test().expect() == null ? run : asExpected(run);
+            return run.test().expect() == null ? run : Runs.asExpected(run);
         });
     }
 
@@ -99,7 +92,7 @@ public final class Chaos {
     private static Chaos sharing(SharedClient client, Workload<?> workload) {
         return new Chaos(client.system(), workload, (chaos, provider) -> {
                     try (client) {
-                        return asExpected(chaos.execute(provider));
+                        return Runs.asExpected(chaos.execute(provider));
                     }
                 })
                 .strictAssertions(false);
@@ -292,7 +285,7 @@ public final class Chaos {
      *     method that returns a boolean is not ambiguous.
      */
     public Chaos always(String name, Block assertions, Void... none) {
-        return always(name, cluster -> passes(assertions));
+        return always(name, cluster -> JavaChecks.passes(assertions));
     }
 
     /** Like {@link #always(String, Block, Void...)}, for a single assertion. */
@@ -312,7 +305,7 @@ public final class Chaos {
 
     /** Like {@link #eventually(String, Callable)}, for a check that only asserts. */
     public Chaos eventually(String name, Block assertions, Void... none) {
-        return eventually(name, cluster -> passes(assertions));
+        return eventually(name, cluster -> JavaChecks.passes(assertions));
     }
 
     /** Like {@link #eventually(String, Block, Void...)}, for a single assertion. */
@@ -332,7 +325,7 @@ public final class Chaos {
 
     /** Like {@link #sometimes(String, Callable)}, for a check that only asserts. */
     public Chaos sometimes(String name, Block assertions, Void... none) {
-        return sometimes(name, cluster -> passes(assertions));
+        return sometimes(name, cluster -> JavaChecks.passes(assertions));
     }
 
     /** Like {@link #sometimes(String, Block, Void...)}, for a single assertion. */
@@ -357,15 +350,7 @@ public final class Chaos {
 
     /** Like {@link #control(String, Block)}, for a control that needs the nodes. */
     public Chaos control(String check, Control control) {
-        List<NamedCheck> checks = new ArrayList<>(settings.get(Setting.CHECKS));
-        int index = checks.stream().map(NamedCheck::name).toList().indexOf(check);
-        if (index < 0 || checks.get(index).when() == When.SOMETIMES) {
-            throw new IllegalArgumentException(
-                    "control: must name an always or eventually check that was added before it, not \"" + check + "\"");
-        }
-        NamedCheck.Probe probe = probe(cluster -> passes(() -> control.run(cluster)));
-        checks.set(index, checks.get(index).with(checks.get(index).probe(), Optional.of(probe)));
-        return set(Setting.CHECKS, checks);
+        return set(Setting.CHECKS, JavaChecks.withControl(settings.get(Setting.CHECKS), check, control));
     }
 
     /** Lets controls run on nodes that outlive the run, such as a test's own containers. The damage stays in them. */
@@ -373,29 +358,8 @@ public final class Chaos {
         return set(Setting.ALLOW_CONTROLS, true);
     }
 
-    private static boolean passes(Block block) throws Exception {
-        block.run();
-        return true;
-    }
-
-    private static NamedCheck.Probe probe(Condition condition) {
-        return (cluster, entry, timeout) -> {
-            try {
-                return Answer.of(condition.holds(cluster) ? Outcome.TRUE : Outcome.FALSE, "");
-            } catch (AssertionError e) {
-                if (!UserAssertions.isFailure(e)) {
-                    throw e;
-                }
-                return Answer.of(Outcome.FALSE, Objects.requireNonNullElse(e.getMessage(), ""));
-            }
-        };
-    }
-
     private Chaos check(String name, When when, Condition condition) {
-        List<NamedCheck> checks = new ArrayList<>(settings.get(Setting.CHECKS));
-        checks.add(new NamedCheck(
-                name, when, probe(condition), NamedCheck.TIMEOUT, NamedCheck.INTERVAL, "", Optional.empty()));
-        return set(Setting.CHECKS, checks);
+        return set(Setting.CHECKS, JavaChecks.withCheck(settings.get(Setting.CHECKS), name, when, condition));
     }
 
     /** The expected verdict. It is stored with the run, and {@link #run()} throws an {@link AssertionError} on any other. */
@@ -445,28 +409,7 @@ public final class Chaos {
     }
 
     ChaosRun execute(@Nullable Provider provider) throws InterruptedException {
-        if (provider != null) {
-            test.provider(provider);
-            return execute(resolve(), provider);
-        }
-        ProviderSource source = system.ownProvider()
-                .orElseGet(() -> Runs.source(system.providers().get(0)));
-        test.provider(source).lacking(source::lacking);
-        dev.faultline.harness.run.Test resolved = resolve();
-        Runs.tellLeftOut(source, resolved);
-        return execute(resolved, Runs.provider(new Place(source, system, Map.of()), resolved.options()));
-    }
-
-    private ChaosRun execute(dev.faultline.harness.run.Test resolved, Provider provider) throws InterruptedException {
-        return RecordedResults.addByVerdict(results, resolved, Runs.execute(resolved, provider, results));
-    }
-
-    static ChaosRun asExpected(ChaosRun run) {
-        VerdictKind expected = VerdictKind.expected(run.test().expect());
-        if (run.verdict().kind() != expected) {
-            throw new AssertionError("expected " + expected + ", but the run is\n" + run.explained());
-        }
-        return run;
+        return Runs.resolveAndExecute(system, test, this::resolve, provider, results);
     }
 
     TestSettings settings() {

@@ -129,11 +129,13 @@ public final class ChaosContainers {
     }
 
     /**
-     * Injects one fault, and returns when it is in effect. Faults can be nested, unless they need the same process or the
-     * same connections. The proof of a delay takes several times that delay, and needs a round trip within ten seconds.
+     * Injects one fault, and returns when it is in effect. Faults can be nested, unless they need the same process or link.
+     * Only the innermost one may break the application's connections to a container. The proof of a delay takes several times
+     * that delay, and needs a round trip within ten seconds.
      *
      * @param fault a kind with an optional shape and a target, such as {@code pause@db} or {@code slow:bandwidth@db}
-     * @param fields its fields in a schedule, such as {@code latencyMillis=500} or {@code direction=replies}
+     * @param fields its fields in a schedule, such as {@code latencyMillis=500} or {@code direction=replies}. With one
+     *     direction, {@code toxicity=0.3} hits each connection with that probability.
      * @throws IllegalArgumentException if the fault or a field is not allowed
      * @throws AssertionError if the injection fails
      */
@@ -292,7 +294,7 @@ public final class ChaosContainers {
         chaos.lacking(kinds -> AttachedCluster.lacking(Runs.source("docker").lacking(kinds)));
         // Without Ryuk, Ctrl-C makes Testcontainers remove the containers under this lock. The verdict must come first.
         synchronized (ResourceReaper.instance()) {
-            ChaosRun run = Chaos.asExpected(chaos.execute(cluster));
+            ChaosRun run = Runs.asExpected(chaos.execute(cluster));
             cluster.requireHealed();
             return run;
         }

@@ -10,8 +10,11 @@ import dev.faultline.harness.run.Aftermath;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Shutdown;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
@@ -92,6 +97,37 @@ final class Runs {
         }
         System.err.println("!!! " + message + " !!!");
         return new TestAbortedException(message);
+    }
+
+    /** Performs and records a run of {@link Chaos}. Its test depends on the provider, which is the system's own if null. */
+    static ChaosRun resolveAndExecute(
+            SystemUnderTest system,
+            TestBuilder builder,
+            Supplier<Test> resolve,
+            @Nullable Provider provider,
+            Path results)
+            throws InterruptedException {
+        Test test;
+        if (provider != null) {
+            builder.provider(provider);
+            test = resolve.get();
+        } else {
+            ProviderSource source = system.ownProvider()
+                    .orElseGet(() -> source(system.providers().get(0)));
+            builder.provider(source).lacking(source::lacking);
+            test = resolve.get();
+            tellLeftOut(source, test);
+            provider = provider(new Place(source, system, Map.of()), test.options());
+        }
+        return RecordedResults.addByVerdict(results, test, execute(test, provider, results));
+    }
+
+    static ChaosRun asExpected(ChaosRun run) {
+        VerdictKind expected = VerdictKind.expected(run.test().expect());
+        if (run.verdict().kind() != expected) {
+            throw new AssertionError("expected " + expected + ", but the run is\n" + run.explained());
+        }
+        return run;
     }
 
     /** Executes and checks the test, after any other run in this JVM has finished. */
