@@ -40,6 +40,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -366,6 +368,45 @@ class ChaosContainersIT {
     }
 
     @Test
+    void injected_faults_on_the_same_connections_add_up_and_end_separately() throws IOException {
+        try (var outer = CHAOS.inject("slow@db", "latencyMillis=300", "direction=replies")) {
+            try (var inner = CHAOS.inject("slow@db", "latencyMillis=200", "direction=replies")) {
+                assertThat(pingMillis()).isGreaterThanOrEqualTo(500);
+            }
+            assertThat(pingMillis()).isGreaterThanOrEqualTo(300);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connection:reset@db", "connection:half-open@db", "connection:lost-reply@db", "partition@db"})
+    void injected_faults_may_break_slow_connections(String word) throws IOException {
+        try (var outer = CHAOS.inject("slow:bandwidth@db", "kilobytesPerSecond=4", "direction=replies")) {
+            try (var inner = CHAOS.inject(word)) {
+                assertThat(answers()).isFalse();
+                assertThatThrownBy(() -> CHAOS.inject("slow@db")).hasMessageContaining("only the innermost fault");
+            }
+            assertThat(answers()).isTrue();
+        }
+    }
+
+    private static long pingMillis() throws IOException {
+        long began = Clock.system().nanos();
+        send("PING");
+        return (Clock.system().nanos() - began) / 1_000_000;
+    }
+
+    /** The bounds are more than six standard deviations from the expected 100. */
+    @Test
+    void injected_faults_hit_the_share_of_connections_that_their_toxicity_states() {
+        LongSupplier broken =
+                () -> IntStream.range(0, 400).filter(any -> !answers()).count();
+        try (var fault = CHAOS.inject("connection:reset@db", "direction=replies", "toxicity=0.25")) {
+            assertThat(broken.getAsLong()).isBetween(45L, 155L);
+        }
+        assertThat(broken.getAsLong()).isZero();
+    }
+
+    @Test
     void injected_faults_fail_the_test_without_a_proof() throws Exception {
         var pause = CHAOS.inject("pause@db");
         assertThat(answers()).isFalse();
@@ -380,6 +421,8 @@ class ChaosContainersIT {
             puase@db     | a=1               | inject: no fault "puase"
             kill@leader  | a=1               | needs a leader
             slow@db      | latency=5         | no such field (latencyMillis, jitterMillis, direction)
+            slow@db      | toxicity=30%      | toxicity: must be above 0 and at most 1
+            kill@db      | toxicity=0.3      | needs a fault with direction=requests or direction=replies
             slow@db      | direction=up      | (both, requests, replies)
             slow@db      | latencyMillis=-1  | must be a whole number of milliseconds
             """)

@@ -16,6 +16,11 @@ import java.util.Optional;
 /** Adds toxics to some streams of a node's proxies for clients. */
 record ClientToxics(ProxiedNode node, List<ToxicDirection> streams, Clock clock) implements ClientProxies {
     @Override
+    public void selectLayer(int layer, float toxicity) {
+        node.proxies().selectLayer(node.plan().forClients(), layer, toxicity);
+    }
+
+    @Override
     public void slow(Duration latency, Duration jitter) {
         streams.forEach(stream -> node.proxies().slow(node.plan().forClients(), stream, latency, jitter));
     }

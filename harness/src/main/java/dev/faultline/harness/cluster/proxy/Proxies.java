@@ -1,29 +1,35 @@
 package dev.faultline.harness.cluster.proxy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.ClientProxies;
+import dev.faultline.harness.net.internal.ClientProxies.Closing;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.Toxic;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
-import eu.rekawek.toxiproxy.model.ToxicList;
 import eu.rekawek.toxiproxy.model.toxic.Bandwidth;
 import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * The Toxiproxy of one node. Its client sets no time-outs, so each conversation runs on a thread of its own and is given up after
@@ -32,11 +38,19 @@ import java.util.concurrent.TimeoutException;
 final class Proxies {
     private static final int SECONDS_MAX = 5;
     private static final int START_SECONDS_MAX = 30;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SLOW = "slow";
     private static final String KEEP_OPEN = "keep-open";
     private static final int KEEP_OPEN_MILLIS = 10_000;
 
     private final String node;
     private final ToxiproxyClient client;
+    private final String url;
+    private volatile String layer = "";
+    private volatile float toxicity = 1;
+
+    /** @param word begins its name, which is unique for a proxy's direction and layer */
+    private record NewToxic(String word, String type, Map<String, Number> attributes) {}
 
     /**
      * @param api the address at which this machine reaches the API
@@ -44,6 +58,7 @@ final class Proxies {
     Proxies(String node, InetSocketAddress api) {
         this.node = node;
         this.client = new ToxiproxyClient(api.getHostString(), api.getPort());
+        this.url = "http://" + IpFamily.endpoint(api.getHostString(), api.getPort());
     }
 
     /** Waits until the API answers. */
@@ -60,13 +75,11 @@ final class Proxies {
     }
 
     void create(Collection<ProxyPlan.Spec> specs) {
-        talk("create proxies", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                client.createProxy(
-                        spec.name(), "0.0.0.0:" + spec.listen(), IpFamily.endpoint(spec.address(), spec.port()));
-            }
-            return specs;
-        });
+        onEach(
+                "create proxies",
+                specs,
+                spec -> client.createProxy(
+                        spec.name(), "0.0.0.0:" + spec.listen(), IpFamily.endpoint(spec.address(), spec.port())));
     }
 
     void reroute(String name, String upstream) {
@@ -76,130 +89,125 @@ final class Proxies {
         });
     }
 
-    /** Puts a delay on one direction of these proxies, in place of the one that is there, and reads it back. */
-    void slow(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Duration latency, Duration jitter) {
-        talk("slow", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                Proxy proxy = client.getProxy(spec.name());
-                String name = toxicName(direction);
-                Latency toxic = has(proxy, name)
-                        ? proxy.toxics().get(name, Latency.class).setLatency(latency.toMillis())
-                        : proxy.toxics().latency(name, direction, latency.toMillis());
-                toxic.setJitter(jitter.toMillis());
-                Latency inForce = proxy.toxics().get(name, Latency.class);
-                if (inForce.getLatency() != latency.toMillis() || inForce.getJitter() != jitter.toMillis()) {
-                    throw new IOException("proxy %s has a latency of %d ms, not the %d ms that were set"
-                            .formatted(spec.name(), inForce.getLatency(), latency.toMillis()));
-                }
+    /** See {@link ClientProxies#selectLayer}. */
+    void selectLayer(Collection<ProxyPlan.Spec> specs, int number, float newToxicity) {
+        layer = "-" + number;
+        toxicity = newToxicity;
+        onEach("select toxics", specs.stream().filter(ProxyPlan.Spec::forProbe).toList(), spec -> {
+            for (Toxic toxic : toxics(spec)) {
+                toxic.setToxicity(toxic.getName().endsWith(layer) ? 1 : 0);
             }
-            return specs;
         });
+    }
+
+    void slow(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Duration latency, Duration jitter) {
+        put(specs, direction, delay(SLOW, latency.toMillis(), jitter.toMillis()));
     }
 
     void unslow(Collection<ProxyPlan.Spec> specs, ToxicDirection direction) {
-        talk("unslow", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                remove(client.getProxy(spec.name()).toxics(), toxicName(direction));
-            }
-            return specs;
-        });
+        remove(specs, direction, SLOW::equals);
     }
 
-    /** Impairs one direction of these proxies, in place of the same impairment that is there. */
     void impair(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Impairment how) {
-        talk(how.word(), () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                ToxicList toxics = client.getProxy(spec.name()).toxics();
-                String name = impairmentName(how.word(), direction);
-                remove(toxics, name);
-                add(toxics, name, direction, how);
-            }
-            return specs;
-        });
-    }
-
-    void close(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, ClientProxies.Closing how, int amount) {
-        String name = impairmentName("close", direction);
-        talk("close", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                ToxicList toxics = client.getProxy(spec.name()).toxics();
-                switch (how) {
-                    case TRUNCATE -> toxics.limitData(name, direction, amount);
-                    case RESET -> toxics.resetPeer(name, direction, amount);
-                    case TIME_OUT -> toxics.timeout(name, direction, amount);
-                    case LINGER -> toxics.slowClose(name, direction, amount);
-                }
-            }
-            return specs;
-        });
-    }
-
-    /** From now on these proxies keep one end of a connection open for a while when the other is gone. */
-    void keepOpen(Collection<ProxyPlan.Spec> specs) {
-        talk("keep open", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                for (ToxicDirection direction : ToxicDirection.values()) {
-                    ToxicList toxics = client.getProxy(spec.name()).toxics();
-                    String name = impairmentName(KEEP_OPEN, direction);
-                    remove(toxics, name); // an earlier removal may have failed
-                    toxics.slowClose(name, direction, KEEP_OPEN_MILLIS);
-                }
-            }
-            return specs;
-        });
-    }
-
-    void letClose(Collection<ProxyPlan.Spec> specs) {
-        talk("let close", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                for (ToxicDirection direction : ToxicDirection.values()) {
-                    remove(client.getProxy(spec.name()).toxics(), impairmentName(KEEP_OPEN, direction));
-                }
-            }
-            return specs;
-        });
-    }
-
-    private static void remove(ToxicList toxics, String name) throws IOException {
-        for (Toxic toxic : toxics.getAll()) {
-            if (toxic.getName().equals(name)) {
-                toxic.remove();
-            }
-        }
-    }
-
-    private static void add(ToxicList toxics, String name, ToxicDirection direction, Impairment how)
-            throws IOException {
-        if (how instanceof Impairment.Bandwidth it) {
-            toxics.bandwidth(name, direction, it.kilobytesPerSecond());
-        } else if (how instanceof Impairment.Slicer it) {
-            toxics.slicer(name, direction, it.bytes(), it.pauseMicros());
-        } else if (how instanceof Impairment.Jitter it) {
-            toxics.latency(name, direction, it.mostMillis() / 2).setJitter(it.mostMillis() / 2);
-        } else if (how instanceof Impairment.Reset) {
-            toxics.resetPeer(name, direction, 0);
-        } else {
-            toxics.timeout(name, direction, 0); // with 0, it drops all data and never closes the connection
-        }
+        put(specs, direction, toxicFor(how));
     }
 
     /** Takes every toxic but a steady delay off one direction of these proxies. */
     void unimpair(Collection<ProxyPlan.Spec> specs, ToxicDirection direction) {
-        talk("unimpair", () -> {
-            for (ProxyPlan.Spec spec : specs) {
-                for (Toxic toxic : client.getProxy(spec.name()).toxics().getAll()) {
-                    if (toxic.getName().endsWith(impairmentName("", direction))
-                            && !toxic.getName().equals(toxicName(direction))) {
-                        toxic.remove();
-                    }
-                }
+        remove(specs, direction, word -> !word.equals(SLOW));
+    }
+
+    void close(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Closing how, int amount) {
+        put(specs, direction, closing("close", how, amount));
+    }
+
+    /** From now on these proxies keep one end of a connection open for a while when the other is gone. */
+    void keepOpen(Collection<ProxyPlan.Spec> specs) {
+        for (ToxicDirection direction : ToxicDirection.values()) {
+            put(specs, direction, closing(KEEP_OPEN, Closing.LINGER, KEEP_OPEN_MILLIS));
+        }
+    }
+
+    void letClose(Collection<ProxyPlan.Spec> specs) {
+        for (ToxicDirection direction : ToxicDirection.values()) {
+            remove(specs, direction, KEEP_OPEN::equals);
+        }
+    }
+
+    private static NewToxic toxicFor(Impairment how) {
+        if (how instanceof Impairment.Bandwidth it) {
+            return new NewToxic(how.word(), "bandwidth", Map.of("rate", it.kilobytesPerSecond()));
+        } else if (how instanceof Impairment.Slicer it) {
+            return new NewToxic(how.word(), "slicer", Map.of("average_size", it.bytes(), "delay", it.pauseMicros()));
+        } else if (how instanceof Impairment.Jitter it) {
+            return delay(how.word(), it.mostMillis() / 2, it.mostMillis() / 2);
+        }
+        // A timeout of 0 drops all data and never closes the connection.
+        return closing(how.word(), how instanceof Impairment.Reset ? Closing.RESET : Closing.TIME_OUT, 0);
+    }
+
+    private static NewToxic delay(String word, long latencyMillis, long jitterMillis) {
+        return new NewToxic(word, "latency", Map.of("latency", latencyMillis, "jitter", jitterMillis));
+    }
+
+    private static NewToxic closing(String word, Closing how, int amount) {
+        return switch (how) {
+            case TRUNCATE -> new NewToxic(word, "limit_data", Map.of("bytes", amount));
+            case RESET -> new NewToxic(word, "reset_peer", Map.of("timeout", amount));
+            case TIME_OUT -> new NewToxic(word, "timeout", Map.of("timeout", amount));
+            case LINGER -> new NewToxic(word, "slow_close", Map.of("delay", amount));
+        };
+    }
+
+    /** Adds a toxic to these proxies, or updates the one with its name, and reads it back. */
+    private void put(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, NewToxic toxic) {
+        onEach(toxic.word(), specs, spec -> {
+            String name = toxic.word() + suffix(spec, direction);
+            float share = spec.forClients() && !spec.forProbe() ? toxicity : 1;
+            boolean exists = toxics(spec).stream().map(Toxic::getName).anyMatch(name::equals);
+            JsonNode body = JSON.createObjectNode()
+                    .put("name", name)
+                    .put("type", toxic.type())
+                    .put("stream", direction.name().toLowerCase(Locale.ROOT))
+                    .put("toxicity", share)
+                    .putPOJO("attributes", toxic.attributes());
+            JsonNode stored = post("/proxies/" + spec.name() + "/toxics" + (exists ? "/" + name : ""), body);
+            Predicate<Map.Entry<String, Number>> isStored =
+                    set -> stored.at("/attributes/" + set.getKey()).asLong(-1)
+                            == set.getValue().longValue();
+            if (stored.path("toxicity").floatValue() != share
+                    || !toxic.attributes().entrySet().stream().allMatch(isStored)) {
+                throw new IOException("proxy " + spec.name() + " has " + stored + ", not " + body);
             }
-            return specs;
         });
     }
 
-    private static String impairmentName(String word, ToxicDirection direction) {
-        return word + "-" + direction.name().toLowerCase(Locale.ROOT);
+    /** Toxiproxy's Java client sets a toxicity only in a second request. Until then, every connection would be hit. */
+    private JsonNode post(String path, JsonNode body) throws IOException {
+        URLConnection http = URI.create(url + path).toURL().openConnection();
+        http.setDoOutput(true);
+        JSON.writeValue(http.getOutputStream(), body);
+        return JSON.readTree(http.getInputStream());
+    }
+
+    private void remove(Collection<ProxyPlan.Spec> specs, ToxicDirection direction, Predicate<String> word) {
+        onEach("remove toxics", specs, spec -> {
+            String suffix = suffix(spec, direction);
+            for (Toxic toxic : toxics(spec)) {
+                if (toxic.getName().endsWith(suffix)
+                        && word.test(toxic.getName().replace(suffix, ""))) {
+                    toxic.remove();
+                }
+            }
+        });
+    }
+
+    private String suffix(ProxyPlan.Spec spec, ToxicDirection direction) {
+        return "-" + direction.name().toLowerCase(Locale.ROOT) + (spec.forClients() ? layer : "");
+    }
+
+    private List<? extends Toxic> toxics(ProxyPlan.Spec spec) throws IOException {
+        return client.getProxy(spec.name()).toxics().getAll();
     }
 
     private static String amount(Toxic toxic) {
@@ -211,16 +219,9 @@ final class Proxies {
                 : toxic.getClass().getSimpleName();
     }
 
-    private static String toxicName(ToxicDirection direction) {
-        return impairmentName("slow", direction);
-    }
-
-    private static boolean has(Proxy proxy, String toxic) throws IOException {
-        return proxy.toxics().getAll().stream().anyMatch(t -> t.getName().equals(toxic));
-    }
-
     /** Removes all toxics and enables all proxies. */
     void reset() {
+        toxicity = 1;
         talk("reset", () -> {
             client.reset();
             return node;
@@ -257,6 +258,19 @@ final class Proxies {
             // The API answers {"version": "2.12.0"}.
             String version = client.version().replaceAll("[^0-9.]", "");
             return version + "\n" + String.join("\n", lines);
+        });
+    }
+
+    private interface Request {
+        void send(ProxyPlan.Spec spec) throws IOException;
+    }
+
+    private void onEach(String what, Collection<ProxyPlan.Spec> specs, Request request) {
+        talk(what, () -> {
+            for (ProxyPlan.Spec spec : specs) {
+                request.send(spec);
+            }
+            return specs;
         });
     }
 

@@ -8,11 +8,14 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.process.Revival;
+import dev.faultline.harness.net.internal.ClientProxies;
+import dev.faultline.harness.net.internal.Direction;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -32,6 +35,7 @@ public final class BlockFaults {
     private final Set<Node> held = new HashSet<>();
 
     private boolean needsRestore;
+    private int injected;
 
     public BlockFaults(AttachedSystem system) {
         this.system = system;
@@ -45,9 +49,12 @@ public final class BlockFaults {
     private final class Active implements OtherFaults {
         final Fault fault;
         final List<Fault> met;
+        final float toxicity;
+        final int layer = injected++;
 
-        Active(Fault fault) {
+        Active(Fault fault, float toxicity) {
             this.fault = fault;
+            this.toxicity = toxicity;
             this.met = new CopyOnWriteArrayList<>(active());
         }
 
@@ -72,9 +79,9 @@ public final class BlockFaults {
     /** Injects a fault, and returns the action that heals it and returns its proof. */
     public synchronized Supplier<String> inject(String word, List<String> fields) {
         Fault fault = FaultWord.resolve(word, fields, system);
-        Active added = new Active(fault);
+        Active added = new Active(fault, FaultWord.toxicity(fields));
         for (Fault other : added.met) {
-            Claim.conflict(other, fault).ifPresent(reason -> {
+            conflict(other, fault).ifPresent(reason -> {
                 throw new IllegalArgumentException(names.in("inject: " + word + " cannot overlap an active fault ("
                         + other.description() + "): " + reason));
             });
@@ -86,6 +93,7 @@ public final class BlockFaults {
                     .map(cluster::node)
                     .filter(held::add)
                     .forEach(node -> system.start(node, cluster, field.options(), true));
+            selectLayer(added, added.toxicity);
             Injection injection = field.among(added).inject(fault);
             long provableAt = field.clock().nanos() + (fault.cut().isEmpty() ? 0 : CUT_MIN.toNanos());
             return () -> heal(added, injection, provableAt);
@@ -94,10 +102,32 @@ public final class BlockFaults {
         }
     }
 
+    /** No fault could be measured inside one that breaks the test connections. */
+    private static Optional<String> conflict(Fault outer, Fault inner) {
+        Optional<String> conflict = Claim.conflict(outer, inner);
+        return hitsClients(outer) && hitsClients(inner)
+                ? conflict.filter(any -> !outer.closedToClients().isEmpty())
+                        .map(reason -> reason + "; only the innermost fault may break them")
+                : conflict;
+    }
+
+    private static boolean hitsClients(Fault fault) {
+        return fault.claims().containsAll(Claim.clients(fault.targets()));
+    }
+
+    private void selectLayer(Active of, float toxicity) {
+        if (hitsClients(of.fault)) {
+            for (String node : of.fault.targets()) {
+                ClientProxies.of(system.network, node, Direction.BOTH).selectLayer(of.layer, toxicity);
+            }
+        }
+    }
+
     /** Heals even if the thread is interrupted, as by a test's timeout. */
     private synchronized String heal(Active ending, Injection injection, long provableAt) {
         boolean interrupted = Thread.interrupted();
         try {
+            selectLayer(ending, 1);
             try {
                 Await.until(
                         field.clock(),
@@ -113,7 +143,8 @@ public final class BlockFaults {
             if (!evidence.proved()) {
                 throw new AssertionError(message(ending, "was not proved", evidence.summary()));
             }
-            return message(ending, "was proved", evidence.summary());
+            String share = "; for the application's connections, the proxy confirmed a toxicity of " + ending.toxicity;
+            return message(ending, "was proved", evidence.summary() + (ending.toxicity < 1 ? share : ""));
         } catch (RuntimeException e) {
             throw failed(ending, "could not be healed and proved", e);
         } finally {

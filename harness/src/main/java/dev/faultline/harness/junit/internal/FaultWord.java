@@ -16,6 +16,8 @@ import java.util.TreeMap;
 
 /** Turns the arguments of {@code ChaosContainers.inject} into one fault. The same arguments always give the same fault. */
 final class FaultWord {
+    private static final String TOXICITY = "toxicity";
+
     private FaultWord() {}
 
     static Fault resolve(String word, List<String> fields, AttachedSystem system) {
@@ -37,9 +39,27 @@ final class FaultWord {
             }
         }
         Fault fault = planned.resolveAmong(nodes, leaders);
-        return fields.isEmpty()
-                ? fault
-                : ScheduleFile.withFields(fault, planned.ofKind(), nodes, values(fields, fault));
+        Map<String, Object> values = values(fields);
+        values.remove(TOXICITY);
+        if (values.containsKey("latencyMillis") && fault.fields().containsKey("jitterMillis")) {
+            values.putIfAbsent("jitterMillis", 0); // The default would undercut the given latency.
+        }
+        return values.isEmpty() ? fault : ScheduleFile.withFields(fault, planned.ofKind(), nodes, values);
+    }
+
+    /** Schedules lack this field, because a run could pass although its fault hit no connection. */
+    static float toxicity(List<String> fields) {
+        Map<String, Object> values = values(fields);
+        String text = values.getOrDefault(TOXICITY, 1).toString();
+        float toxicity = text.matches("\\d*\\.?\\d+") ? Float.parseFloat(text) : 0;
+        if (toxicity <= 0 || toxicity > 1) {
+            throw new IllegalArgumentException("toxicity: must be above 0 and at most 1, not \"" + text + "\"");
+        }
+        // Toxiproxy draws for each direction, so two directions would hit a larger share.
+        if (toxicity < 1 && values.getOrDefault("direction", "both").equals("both")) {
+            throw new IllegalArgumentException("toxicity: needs a fault with direction=requests or direction=replies");
+        }
+        return toxicity;
     }
 
     /** The first shape of the word's kind, as a run would draw it. */
@@ -56,7 +76,7 @@ final class FaultWord {
         }
     }
 
-    private static Map<String, Object> values(List<String> fields, Fault fault) {
+    private static Map<String, Object> values(List<String> fields) {
         Map<String, Object> values = new TreeMap<>();
         for (String field : fields) {
             String[] parts = field.split("=", 2);
@@ -64,9 +84,6 @@ final class FaultWord {
                 throw new IllegalArgumentException("inject: \"" + field + "\" is not of the form name=value");
             }
             values.put(parts[0], parts[1].matches("-?\\d{1,18}") ? Long.valueOf(parts[1]) : parts[1]);
-        }
-        if (values.containsKey("latencyMillis") && fault.fields().containsKey("jitterMillis")) {
-            values.putIfAbsent("jitterMillis", 0); // The default would undercut the given latency.
         }
         return values;
     }

@@ -31,6 +31,14 @@ public interface ClientProxies {
         throw new IllegalStateException("this provider has no proxies for clients; use the provider docker");
     }
 
+    /**
+     * Makes later changes to the node's client proxies, in both directions, add and remove only the toxics of one layer.
+     * Clients pass all layers. Test connections pass only this one, so that a nested fault is proved on its own.
+     *
+     * @param toxicity the probability that a new toxic hits a client's connection; it hits every test connection
+     */
+    void selectLayer(int layer, float toxicity);
+
     void slow(Duration latency, Duration jitter);
 
     void impair(Impairment how);
