@@ -20,10 +20,6 @@ interface BrokenConnections extends Fault {
     /** What the proxies do to the connections. */
     Impairment impairment();
 
-    private Reach reach() {
-        return new Reach(targets(), links());
-    }
-
     @Override
     default String kind() {
         return Connection.NAME;
@@ -31,19 +27,19 @@ interface BrokenConnections extends Fault {
 
     @Override
     default String shape() {
-        return reach().shape(impairment());
+        return Reach.of(this).shape(impairment());
     }
 
     @Override
     default String summary() {
-        return impairment().word() + " " + reach();
+        return impairment().word() + " " + Reach.of(this);
     }
 
     @Override
     default String description() {
-        String connections = reach().ofClients()
+        String connections = Reach.of(this).ofClients()
                 ? "the client connections of " + String.join(" ", targets())
-                : "the connections on " + reach();
+                : "the connections on " + Reach.of(this);
         return impairment() instanceof Impairment.Reset
                 ? "reset " + connections
                 : "leave " + connections + " half-open";
@@ -57,18 +53,18 @@ interface BrokenConnections extends Fault {
 
     @Override
     default Set<String> closedToClients() {
-        return reach().ofClients() ? targets() : Set.of();
+        return Reach.of(this).ofClients() ? targets() : Set.of();
     }
 
     @Override
     default Map<String, Object> fields() {
-        return reach().fields(Map.of());
+        return Reach.of(this).fields(Map.of());
     }
 
     /** The proof holds connections open from before the fault until after it. */
     @Override
     default Set<Claim> claims() {
-        Set<Claim> claims = new LinkedHashSet<>(reach().claims());
+        Set<Claim> claims = new LinkedHashSet<>(Reach.of(this).claims());
         claims.addAll(Claim.hosts(targets(), true));
         links().forEach(link -> claims.addAll(Claim.hosts(List.of(link.from(), link.to()), true)));
         return claims;
@@ -76,6 +72,7 @@ interface BrokenConnections extends Fault {
 
     @Override
     default Injection inject(Field field) {
-        return BypassProof.ofProxies(field, reach(), () -> new ConnectionInjection(field, reach(), impairment()));
+        return BypassProof.ofProxies(
+                field, Reach.of(this), () -> new ConnectionInjection(field, Reach.of(this), impairment()));
     }
 }

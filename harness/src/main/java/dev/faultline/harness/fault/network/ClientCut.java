@@ -52,7 +52,6 @@ record ClientCut(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(
-                field, Reach.clientsOf(targets), () -> new ClientCutInjection(field, List.copyOf(targets)));
+        return BypassProof.ofProxies(field, Reach.of(this), () -> new ClientCutInjection(field, List.copyOf(targets)));
     }
 }

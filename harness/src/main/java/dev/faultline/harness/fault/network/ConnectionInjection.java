@@ -73,13 +73,9 @@ final class ConnectionInjection implements Injection {
         try {
             reach.impair(network, how);
         } catch (RuntimeException e) {
-            release();
+            close(held);
             throw e;
         }
-    }
-
-    private void release() {
-        close(held);
     }
 
     private void close(Map<String, Held> connections) {
@@ -105,7 +101,7 @@ final class ConnectionInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        release();
+        close(held);
         Map<String, Fate> after = touch(TO_ANSWER);
         boolean proved = true;
         Map<String, Object> numbers = new TreeMap<>();

@@ -1,11 +1,17 @@
 package dev.faultline.harness.fault.network;
 
+import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Transfer.Leg;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Decides whether a transfer shows an impairment. */
 sealed interface Passage {
+    static Passage of(Impairment how) {
+        return how instanceof Impairment.Slicer slicer
+                ? new Pieces(slicer.bytes())
+                : new Rate(((Impairment.Bandwidth) how).kilobytesPerSecond());
+    }
 
     /** The number of bytes that a transfer needs to show the impairment. */
     int bytes();

@@ -28,8 +28,8 @@ record Reach(SortedSet<String> targets, SortedSet<Link> links, Direction directi
         links = Fault.frozen(links);
     }
 
-    static Reach clientsOf(SortedSet<String> targets) {
-        return new Reach(targets, Collections.emptySortedSet());
+    static Reach of(Fault fault) {
+        return new Reach(fault.targets(), new TreeSet<>(fault.links()));
     }
 
     Reach(SortedSet<String> targets, SortedSet<Link> links) {

@@ -10,7 +10,6 @@ import dev.faultline.harness.net.internal.ClientProxies;
 import dev.faultline.harness.net.internal.Direction;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -76,8 +75,8 @@ final class SlowClientsInjection implements Injection {
         numbers.put("during", numbers(during));
         numbers.put("after", numbers(after));
         String way = direction == Direction.BOTH ? "each way" : "for " + direction.word();
-        String summary = "client traffic took at least " + range(during) + " ms " + way + "; it took " + range(before)
-                + " ms before the fault and " + range(after) + " ms after the heal";
+        String summary = "client traffic took at least " + leastMillis(during) + " ms " + way + "; it took "
+                + leastMillis(before) + " ms before the fault and " + leastMillis(after) + " ms after the heal";
         return new Evidence(proved, from, to, "one-way times through the client link's proxies", summary, numbers);
     }
 
@@ -97,13 +96,9 @@ final class SlowClientsInjection implements Injection {
         return delay.there().compareTo(delay.back()) > 0 ? delay.there() : delay.back();
     }
 
-    private String range(Map<String, Delay> delays) {
-        List<Double> all = delays.values().stream()
-                .map(this::least)
-                .map(Durations::millis)
-                .sorted()
-                .toList();
-        return all.isEmpty() ? "-" : all.get(0).toString();
+    private double leastMillis(Map<String, Delay> delays) {
+        return Durations.millis(
+                Collections.min(delays.values().stream().map(this::least).toList()));
     }
 
     private static Map<String, Object> numbers(Map<String, Delay> delays) {

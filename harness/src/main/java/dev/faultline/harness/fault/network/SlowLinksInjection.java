@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
@@ -23,8 +24,8 @@ final class SlowLinksInjection implements Injection {
     private final Network network;
     private final SlowLinks slow;
     private final Duration late;
-    private final Map<Link, Sample> before;
-    private final Map<Link, Sample> during;
+    private final Map<String, Sample> before;
+    private final Map<String, Sample> during;
     private final long from;
     private final Duration measuredFor;
     private long to;
@@ -90,49 +91,29 @@ final class SlowLinksInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        Map<Link, Sample> after = measure(this::prompt);
-        boolean proved = slow.links().stream()
-                .allMatch(link -> sample(during, link).least().compareTo(late) >= 0
-                        && sparesReverse(link, sample(during, link))
-                        && prompt(link, sample(before, link))
-                        && prompt(link, sample(after, link)));
+        Map<String, Sample> after = measure(this::prompt);
+        boolean proved = true;
         Map<String, Object> numbers = new TreeMap<>();
-        slow.links()
-                .forEach(link -> numbers.put(
-                        link.toString(),
-                        Map.of(
-                                "before", sample(before, link).numbers(),
-                                "during", sample(during, link).numbers(),
-                                "after", sample(after, link).numbers())));
+        List<String> parts = new ArrayList<>();
+        for (Link link : slow.links()) {
+            String name = link.toString();
+            Sample first = Objects.requireNonNull(before.get(name));
+            Sample slowed = Objects.requireNonNull(during.get(name));
+            Sample last = Objects.requireNonNull(after.get(name));
+            proved &= !prompt(link, slowed) && sparesReverse(link, slowed) && prompt(link, first) && prompt(link, last);
+            numbers.put(name, Map.of("before", first.numbers(), "during", slowed.numbers(), "after", last.numbers()));
+            parts.add(Reach.probesOn(name) + " took at least " + Durations.millis(slowed.least()) + " ms (at most "
+                    + Durations.millis(slowed.reverseMost()) + " ms in the opposite direction); they took "
+                    + Durations.millis(first.least()) + " ms before the fault and " + Durations.millis(last.least())
+                    + " ms after the heal");
+        }
         return new Evidence(
                 proved,
                 from,
                 to,
                 "one-way times through the proxies, for connections opened from either side",
-                summary(after),
+                String.join("; ", parts),
                 numbers);
-    }
-
-    private String summary(Map<Link, Sample> after) {
-        List<String> parts = new ArrayList<>();
-        for (Link link : slow.links()) {
-            parts.add(Reach.probesOn(link.toString()) + " took at least "
-                    + Durations.millis(sample(during, link).least()) + " ms (at most "
-                    + Durations.millis(sample(during, link).reverseMost())
-                    + " ms in the opposite direction); they took "
-                    + Durations.millis(sample(before, link).least()) + " ms before the fault and "
-                    + Durations.millis(sample(after, link).least())
-                    + " ms after the heal");
-        }
-        return String.join("; ", parts);
-    }
-
-    private static Sample sample(Map<Link, Sample> samples, Link link) {
-        Sample sample = samples.get(link);
-        if (sample == null) {
-            throw new IllegalStateException("link " + link + " was never measured");
-        }
-        return sample;
     }
 
     private boolean prompt(Link link, Sample sample) {
@@ -144,19 +125,13 @@ final class SlowLinksInjection implements Injection {
     }
 
     /** Measurements in parallel can disturb each other on a busy machine. Nothing disturbs a simulation. */
-    private Map<Link, Sample> measure(BiPredicate<Link, Sample> undisturbed) {
+    private Map<String, Sample> measure(BiPredicate<Link, Sample> undisturbed) {
         boolean simulated = field.cluster().virtualTime().isPresent();
-        List<Link> links = List.copyOf(slow.links());
-        List<Sample> measured = field.cluster()
-                .map(
-                        links,
-                        link -> Looks.first(
-                                () -> measure(link), sample -> simulated || undisturbed.test(link, sample)));
-        Map<Link, Sample> samples = new TreeMap<>();
-        for (int i = 0; i < links.size(); i++) {
-            samples.put(links.get(i), measured.get(i));
-        }
-        return samples;
+        return Reach.each(
+                field.cluster(),
+                slow.links(),
+                Link::toString,
+                link -> Looks.first(() -> measure(link), sample -> simulated || undisturbed.test(link, sample)));
     }
 
     private Sample measure(Link link) {

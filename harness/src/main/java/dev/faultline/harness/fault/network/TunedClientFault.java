@@ -119,12 +119,8 @@ record TunedClientFault(Fault plain, Direction direction, Map<String, Integer> t
     private Injection inject(Field field, Reach reach) {
         if (plain instanceof SlowClients slow) {
             return new SlowClientsInjection(field, slow, direction);
-        } else if (plain instanceof Jitter jitter) {
-            return jitter.inject(field, reach);
-        } else if (plain instanceof Narrow narrow) {
-            return narrow.inject(field, reach);
-        } else if (plain instanceof Slice slice) {
-            return slice.inject(field, reach);
+        } else if (plain instanceof DegradedConnections degraded) {
+            return SampledInjection.start(field, reach, degraded.impairment());
         }
         int amount = timing.values().stream().findFirst().orElse(0);
         if (plain instanceof Reset) {
