@@ -146,7 +146,11 @@ public record HuntPage(Path folder) {
         if (hunt.crashImages() == null) {
             return;
         }
-        section(html, "Crash images").leaf("p", HuntText.images(hunt).orElseThrow() + ".");
+        section(html, "Crash images")
+                .leaf(
+                        "p",
+                        HuntText.images(hunt).orElseThrow()
+                                + ". Possible images that were not checked may include duplicates.");
         PlainPage.table(html, true, "call, file and shape", "#possible", "#passed", "#failed");
         for (CrashImagesRecord.Coverage row : hunt.crashImages().table()) {
             number(row(html, "call", row.call() + " " + row.file() + " · " + row.shape()), "possible", row.possible());

@@ -2,6 +2,7 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
 import java.util.ArrayList;
@@ -101,8 +102,11 @@ public final class HuntText {
         return Optional.ofNullable(hunt.crashImages())
                 .map(images -> String.format(
                         Locale.ROOT,
-                        "%,d crash images were checked in %.0f s, %,d of them also after a further write, kill and start",
+                        "%,d of at most %,d crash images were checked in %.0f s, %,d of them also after a further write, kill and start",
                         images.checked(),
+                        images.table().stream()
+                                .mapToLong(CrashImagesRecord.Coverage::possible)
+                                .sum(),
                         images.seconds(),
                         images.secondStarts()));
     }

@@ -1,6 +1,7 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.internal.crashimages.CrashImageDrill;
 import dev.faultline.harness.run.internal.crashpoints.PointSweep;
 import dev.faultline.harness.system.TellsRole.Standing;
 import dev.faultline.harness.time.Clock;
@@ -38,7 +39,7 @@ final class LoadTurns {
         return new Progress() {
             @Override
             public void step(String name, String detail, long millis) {
-                if (name.equals(PointSweep.STEP) || name.equals("crashing")) {
+                if (name.equals(PointSweep.STEP) || name.equals(CrashImageDrill.STEP)) {
                     ofSweep.accept(name, detail);
                 }
             }
