@@ -103,6 +103,14 @@ record ImageDiagnosis(CrashImage image) {
 
     private String text(int index) {
         long stored = image.tornAt() - change(index).from();
+        if (index != image.torn()
+                && !image.kept().get(index)
+                && image.disk().isWithinWrite(index)
+                && image.kept().get(index - 1)
+                && change(index - 1).to() == change(index).from()) {
+            return change(index).text() + " (but not the "
+                    + (change(index).from() - change(index - 1).from()) + " bytes before them)";
+        }
         return change(index).text()
                 + (index != image.torn() ? "" : stored == 0 ? ", appended as zeros" : ", cut after " + stored);
     }

@@ -1,0 +1,95 @@
+package dev.faultline.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Crash images must have the recorded files, and must accuse a store only of what it did. */
+@ExtendWith(Containers.class)
+@Tag("slow")
+class CrashImagesIT {
+    private static final Path STORES = Path.of("src/it/compose").toAbsolutePath();
+
+    @TempDir
+    Path results;
+
+    private CrashImagesRecord run(String system, String mode, String option, int exitCode) throws Exception {
+        Harness run = Harness.start(
+                results,
+                Map.of("BASE", TutorialIT.baseImage(), "MODE", mode),
+                "run",
+                "--system=" + STORES.resolve(system),
+                "--workload=set",
+                "--rate=10",
+                "--concurrency=1",
+                "--time-limit=4",
+                "--op-timeout=5s",
+                "--safety-only",
+                "--crash-images=20s",
+                "--seed=1",
+                option);
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        return CrashImagesRecord.read(run.folder()).orElseThrow();
+    }
+
+    private CrashImagesRecord run(String mode, String option, int exitCode) throws Exception {
+        return run("file-per-element/compose.yaml", mode, option, exitCode);
+    }
+
+    @Test
+    void a_correct_store_finds_its_links_and_modes_even_on_a_strict_disk() throws Exception {
+        CrashImagesRecord images = run("correct", "--crash-shapes=lose-strict,torn,reorder", 0);
+
+        assertThat(images.secondStarts()).isPositive();
+        assertThat(images.leftOut()).noneMatch(line -> line.contains("another start"));
+    }
+
+    @Test
+    void a_name_that_was_not_synced_is_the_diagnosis() throws Exception {
+        assertThat(run("unsynced", "--crash-shapes=lose", 1).failures().get(0).diagnosis())
+                .containsPattern("^dropped: the creation of 100% \\+é/\\d+.element");
+    }
+
+    @Test
+    void a_slow_start_is_no_violation() throws Exception {
+        assertThat(run("slow", "--recovery-time=15s", 2).doubts())
+                .anyMatch(doubt -> doubt.startsWith("on a crash image, the server was not ready"));
+    }
+
+    @Test
+    void a_server_that_refuses_reads_for_the_whole_recovery_time_fails() throws Exception {
+        assertThat(run("refusing", "--recovery-time=60s", 1).failures().get(0).summary())
+                .contains("reads failed for 60 s");
+    }
+
+    @Test
+    void a_store_whose_data_is_elsewhere_neither_passes_nor_fails() throws Exception {
+        assertThat(run("outside", "--crash-shapes=lose", 2).doubts())
+                .anyMatch(doubt -> doubt.contains("from before the load"));
+    }
+
+    @Test
+    void the_kept_image_fails_without_faultline() throws Exception {
+        CurrentReleaseBugsIT.buildImage(
+                STORES.resolve("seeded-stores/build-image").toString());
+        String command = run("seeded-stores/no-barrier.yaml", "", "--crash-shapes=reorder", 1)
+                .failures()
+                .get(0)
+                .command();
+
+        Process server = new ProcessBuilder("timeout", "120", "sh", "-c", command + " --network=none")
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(server.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("which was never stored");
+        assertThat(server.waitFor()).isOne();
+    }
+}
