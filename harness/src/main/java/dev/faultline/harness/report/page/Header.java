@@ -38,7 +38,8 @@ record Header(RunData run) {
                 sentence.length() > SENTENCE_CHARS ? sentence.substring(0, SENTENCE_CHARS) + "…" : sentence,
                 "id",
                 "reason");
-        if (finished) {
+        // The figures describe the recorded load, and would show no loss beside a crash image that has one.
+        if (finished && !hasFinding("crash-image")) {
             figures(html);
         }
         run.optionalFile(ShrinkOrigin::file, ShrinkOrigin.class).ifPresent(origin -> shrunk(html, origin));
@@ -57,6 +58,11 @@ record Header(RunData run) {
                 .flatMap(warnings -> warnings)
                 .forEach(warning -> html.leaf("p", Shown.cut(warning, 400), "class", "gap"));
         html.close();
+    }
+
+    private boolean hasFinding(String checker) {
+        return run.verdict().findings().stream()
+                .anyMatch(found -> found.checker().equals(checker));
     }
 
     private String about() {
@@ -83,14 +89,13 @@ record Header(RunData run) {
     private void figures(Html html) {
         FaultsRecord.Recovery recovery = run.faults().recovery();
         boolean stuck = recovery != null && recovery.recoveredAt() == null;
-        boolean cannotStart = run.verdict().findings().stream()
-                .anyMatch(found -> found.checker().equals("restart"));
         html.open("div", "class", "figures");
         for (KeyMetric metric : KeyMetric.of(run.metrics(), run.faults(), run.verdict())) {
             // The measured part of an outage that never ended can be tiny.
             boolean understated =
                     stuck && metric.figure() == Figure.OUTAGE && metric.state() == KeyMetric.State.LOWER_BOUND;
-            understated |= cannotStart && (metric.figure() == Figure.OUTAGE || metric.figure() == Figure.AVAILABILITY);
+            understated |= hasFinding("restart")
+                    && (metric.figure() == Figure.OUTAGE || metric.figure() == Figure.AVAILABILITY);
             if ((metric.state() != KeyMetric.State.MISSING && !understated)
                     || (stuck && metric.figure() == Figure.RTO)) {
                 html.open("a", "href", "#metrics", "title", metric.note());

@@ -9,28 +9,37 @@ import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.Pictures;
 import dev.faultline.checkers.explain.internal.Scene;
 import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Call;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.State;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Shows the last file calls before the power failure of a crash image, with a row for each file. */
-final class CrashImagePicture {
-    private static final int DRAWN_MAX = 7;
+public final class CrashImagePicture {
+    private static final int DRAWN_MAX = 5;
 
     private CrashImagePicture() {}
 
-    static Picture of(Failure failure) {
+    /** The script that starts the server on the image, wherever the run has been moved; empty if the image was not kept. */
+    public static Optional<Path> startScript(Failure failure, RunFolder run) {
+        return Optional.ofNullable(failure.image()).map(image -> run.path().resolve(image.replace(".tar.gz", ".sh")));
+    }
+
+    static Picture of(Failure failure, RunFolder run) {
         LaneBuilder lanes = new LaneBuilder(new Scene(List.of(), List.of(), List.of(), true));
-        long end = 0;
-        for (Call call : drawn(failure.calls())) {
-            // The pages of one write have the same time, but each needs its own place.
-            long from = Math.max(call.nanos(), end + 1);
-            end = from + 1;
-            String label = call.text().replace(" of " + call.file(), "");
+        List<Call> drawn = drawn(failure.calls());
+        long end = drawn.isEmpty() ? failure.nanos() : drawn.get(0).nanos();
+        for (int i = 0; i < drawn.size(); i++) {
+            Call call = drawn.get(i);
+            long from = end;
+            // A bar reaches to the next call. The pages of one write have the same time, but each needs its own place.
+            end = Math.max(from + 1, i + 1 < drawn.size() ? drawn.get(i + 1).nanos() : failure.nanos());
+            String label = call.text().replace(" of " + call.file(), "").replaceFirst("^the ", "");
             Mark mark = new Mark(look(call), call.file(), from, end, label);
             if (call.state() == State.SYNCED) {
                 lanes.add(mark);
@@ -38,14 +47,15 @@ final class CrashImagePicture {
                 lanes.step(fate(call), Prose.sentence(call.text()), mark);
             }
         }
-        long at = Math.max(end + 1, failure.nanos());
+
         lanes.step(
                 "The power failed",
                 Prose.sentence(failure.summary()),
-                new Mark(Look.WRONG, "server", at, at + 1, "power failure"));
+                new Mark(Look.WRONG, "server", end, end + 1, "power failure"));
         List<Line> output = new ArrayList<>(List.of(new Line("cause", failure.diagnosis(), true, -1)));
-        Optional.ofNullable(failure.command())
-                .ifPresent(command -> output.add(new Line("start the server on this image", command, false, -1)));
+        startScript(failure, run)
+                .map(Path::toString)
+                .ifPresent(command -> output.add(new Line("start script", command, false, -1)));
         List<Line> calls = failure.calls().stream()
                 .map(call -> new Line(fate(call), call.text(), look(call) == Look.WRONG, -1))
                 .toList();

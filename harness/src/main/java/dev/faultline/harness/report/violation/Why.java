@@ -25,6 +25,7 @@ import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,20 +102,24 @@ public final class Why {
                                 fold(Figures.count(others.size(), "more violation", "more violations"), others))));
     }
 
-    /** What the last disk faults before the violation have left. Damage often shows one restart later, so one fault is too few. */
+    /** What the two disk faults nearest to the violation have left. Damage often shows one restart later, so one is too few. */
     private void addDiskStates() {
-        List<Line> lines = new ArrayList<>();
-        for (FaultsRecord.Window fault : run.faults().faults()) {
-            Map<String, ?> measured =
-                    fault.proof() == null ? Map.of() : fault.proof().measurements();
-            String text = listed("The last file calls:", measured.get("calls"))
-                    + listed("Unsynced changes:", measured.get("files"));
-            if (!text.isEmpty()
-                    && fault.injectStart() <= pictures.get(0).views().get(0).to()) {
-                lines.add(new Line(fault.name() + ": " + run.names().in(fault.summary()), text.strip(), false, -1));
-            }
-        }
-        clues.addAll(0, lines.subList(Math.max(0, lines.size() - 2), lines.size()));
+        run.faults().faults().stream()
+                .filter(fault -> !diskState(fault).isEmpty())
+                .sorted(Comparator.comparingLong(
+                        fault -> Math.abs(fault.injectStart() - pictures.get(0).at())))
+                .limit(2)
+                .sorted(Comparator.comparingLong(FaultsRecord.Window::injectStart))
+                .forEach(fault -> clues.add(
+                        new Line(fault.name() + ": " + run.names().in(fault.summary()), diskState(fault), false, -1)));
+    }
+
+    private static String diskState(FaultsRecord.Window fault) {
+        Map<String, ?> measured =
+                fault.proof() == null ? Map.of() : fault.proof().measurements();
+        return (listed("The last file calls:", measured.get("calls"))
+                        + listed("Unsynced changes:", measured.get("files")))
+                .strip();
     }
 
     private static String listed(String heading, @Nullable Object measurement) {
@@ -147,7 +152,7 @@ public final class Why {
             attempt(() -> CrashImagesRecord.read(folder()).stream()
                     .flatMap(images -> images.failures().stream())
                     .limit(PICTURES_OF_A_KIND_MAX)
-                    .forEach(failure -> pictures.add(CrashImagePicture.of(failure))));
+                    .forEach(failure -> pictures.add(CrashImagePicture.of(failure, folder()))));
         } else if (found.checker().equals(CheckRecord.FINDING)
                 && found.details().get("anomalies") instanceof Map<?, ?> violated) {
             Map<String, List<CheckRecord>> byName = run.observed().checks().stream()

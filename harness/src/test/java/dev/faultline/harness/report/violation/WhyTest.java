@@ -141,7 +141,7 @@ class WhyTest {
                 7,
                 calls,
                 List.of("bad record"),
-                "image",
+                "image.tar.gz",
                 "sh start.sh");
         new CrashImagesRecord(4, 0, 1, List.of(), List.of(failure), List.of(), List.of()).write(folder);
 
@@ -151,7 +151,7 @@ class WhyTest {
                         "Kept without a sync 8 bytes",
                         "Interrupted sync",
                         "no sync between them",
-                        "sh start.sh",
+                        folder.path().resolve("image.sh").toString(),
                         "bad record");
     }
 }

@@ -6,6 +6,7 @@ import dev.faultline.harness.report.Command;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.report.violation.Why;
 import dev.faultline.harness.run.Version;
@@ -252,7 +253,7 @@ public record HuntPage(Path folder) {
         html.open("section", "class", "card finding")
                 .leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
         Optional.ofNullable(finding.cause())
-                .ifPresent(cause -> html.leaf("p", "Cause: " + cause + ".", "class", "strong"));
+                .ifPresent(cause -> html.leaf("p", Prose.sentence(cause), "class", "strong"));
         html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
         link(html, "Report of round " + round.number(), round.run())
                 .text(": " + String.join("; ", HuntText.notes(finding)) + ".")

@@ -111,7 +111,8 @@ final class TrapSearch {
 
     /** The confirmed traps, as a phrase. */
     String cause() {
-        return (traps(failing).size() == 1 ? "the trap " : "the traps ") + String.join(", then ", traps(failing));
+        return (traps(failing).size() == 1 ? "the confirmed trap is '" : "the confirmed traps are '")
+                + String.join("', then '", traps(failing)) + "'";
     }
 
     /** How many rounds the search has had. They follow that of the sweep. */

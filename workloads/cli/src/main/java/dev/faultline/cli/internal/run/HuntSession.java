@@ -11,6 +11,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.report.violation.CrashImagePicture;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Version;
@@ -295,7 +296,8 @@ final class HuntSession {
         }
         for (CrashImagesRecord.Failure image : images) {
             console.line("cause:  " + image.diagnosis());
-            Optional.ofNullable(image.command()).ifPresent(start -> console.command("start:  " + start));
+            CrashImagePicture.startScript(image, folder(finding.round()))
+                    .ifPresent(start -> console.command("start:  sh " + Words.inShell(start.toString())));
         }
         console.line("report: " + folder(finding.round()).report());
         console.command("again:  " + ResultsOption.addedTo(finding.round().command(), results));
