@@ -20,6 +20,8 @@ class CrashImagesIT {
     @TempDir
     Path results;
 
+    private Path directory;
+
     private CrashImagesRecord run(String system, String mode, String option, int exitCode) throws Exception {
         Harness run = Harness.start(
                 results,
@@ -36,6 +38,7 @@ class CrashImagesIT {
                 "--seed=1",
                 option);
         assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        directory = run.folder().path();
         return CrashImagesRecord.read(run.folder()).orElseThrow();
     }
 
@@ -79,12 +82,13 @@ class CrashImagesIT {
     void the_kept_image_fails_without_faultline() throws Exception {
         CurrentReleaseBugsIT.buildImage(
                 STORES.resolve("seeded-stores/build-image").toString());
-        String command = run("seeded-stores/no-barrier.yaml", "", "--crash-shapes=reorder", 1)
+        String script = run("seeded-stores/no-barrier.yaml", "", "--crash-shapes=reorder", 1)
                 .failures()
                 .get(0)
-                .command();
+                .script();
 
-        Process server = new ProcessBuilder("timeout", "120", "sh", "-c", command + " --network=none")
+        Process server = new ProcessBuilder(
+                        "timeout", "120", directory.resolve(script).toString(), "--network=none")
                 .redirectErrorStream(true)
                 .start();
 

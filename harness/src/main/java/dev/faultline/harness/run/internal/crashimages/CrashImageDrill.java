@@ -6,7 +6,6 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.internal.ContainerData;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
-import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.connection.Connections;
@@ -150,7 +149,7 @@ public final class CrashImageDrill implements Participant {
         String name = "crash-image-" + (failures.size() + 1);
         Path archive = folder.captures().resolve(name + ".tar.gz");
         Path script = folder.captures().resolve(name + ".sh");
-        String command = null;
+        boolean kept = false;
         try {
             PacketCapture.createPrivate(folder.captures());
             check.server().archive(new ImageFiles(image), archive);
@@ -159,7 +158,8 @@ public final class CrashImageDrill implements Participant {
                     ((ContainerData) field.cluster())
                             .startScript(
                                     check.server().node(), test.system().ports().client()));
-            command = (script.toFile().setExecutable(true) ? "" : "sh ") + Words.inShell(script.toString());
+            script.toFile().setExecutable(true);
+            kept = true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("the crash image could not be kept", e);
         }
@@ -176,7 +176,7 @@ public final class CrashImageDrill implements Participant {
                 image.nanos() + toHistory,
                 diagnosis.calls(toHistory),
                 result.log().stream().map(Secrets::mask).toList(),
-                command == null ? null : folder.path().relativize(archive).toString(),
-                command));
+                kept ? folder.path().relativize(archive).toString() : null,
+                kept ? folder.path().relativize(script).toString() : null));
     }
 }

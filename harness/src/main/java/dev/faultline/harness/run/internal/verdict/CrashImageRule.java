@@ -62,8 +62,8 @@ final class CrashImageRule {
                         .skip(Math.max(0, failure.log().size() - Excerpts.LOG_LINES))
                         .forEach(line -> results.add(new Result.Remark("log: " + Excerpts.line(line))));
             }
-            if (failure.command() != null) {
-                results.add(new Result.Remark("to start the server on this image: " + failure.command()));
+            if (failure.script() != null) {
+                results.add(new Result.Remark("the run's " + failure.script() + " starts the server on this image"));
             }
         }
         return results;

@@ -43,7 +43,7 @@ public record CrashImagesRecord(
      * @param calls the last file calls before that, and the guilty ones
      * @param log the last lines of the server's output
      * @param image the image's archive, relative to the run's directory; null if it could not be kept
-     * @param command starts the server on the image; null if it could not be kept
+     * @param script starts the server on the image, and lies beside it
      */
     public record Failure(
             String check,
@@ -54,7 +54,7 @@ public record CrashImagesRecord(
             List<Call> calls,
             List<String> log,
             @Nullable String image,
-            @Nullable String command) {}
+            @Nullable String script) {}
 
     /**
      * A file call, or the part of a write that lies in one page.
