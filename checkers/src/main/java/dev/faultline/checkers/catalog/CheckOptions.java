@@ -115,16 +115,16 @@ record CheckOptions(
      * Creates the request for a history. Reads of nil have the meaning that the user specified, or else the default for
      * the model and the history's format.
      *
-     * @param asking creates the request for a given meaning
+     * @param factory creates the request for a given meaning
      */
-    CheckRequest about(String model, KeyBy keys, History history, Function<NilReads, CheckRequest> asking) {
+    CheckRequest about(String model, KeyBy keys, History history, Function<NilReads, CheckRequest> factory) {
         boolean observed = nilReadsGiven ? model(model).nilFound() : NilReads.areObserved(model, history);
         NilReads nil = new NilReads(model, keys, observed);
-        CheckRequest lasting = adapted(asking.apply(nil), nil, history);
+        CheckRequest lasting = adapted(factory.apply(nil), nil, history);
         if (!observed && !nilReadsGiven && nil.mayHideLoss(history)) {
             NilReads strict = new NilReads(model, keys, true);
             return lasting.unlessRefutedBy(
-                    adapted(asking.apply(strict), strict, history),
+                    adapted(factory.apply(strict), strict, history),
                     "valid only if reads of nil give no information (--nil-reads nothing); if nil means that nothing"
                             + " was stored, data was lost: --nil-reads initial shows which");
         }
@@ -135,7 +135,7 @@ record CheckOptions(
         boolean ordered = lasting.explainer() != null || SEQUENTIAL.equals(consistency);
         if (!ordered || !EXPIRING.contains(model)) {
             NilReads blind = new NilReads(model, keys, false);
-            return ExpiryChecker.of(lasting, adapted(asking.apply(blind), blind, history), lasting.hints(), history);
+            return ExpiryChecker.of(lasting, adapted(factory.apply(blind), blind, history), lasting.hints(), history);
         }
         String each = model.equals("map") ? "kv" : model;
         Model<?> expiring = ExpiringModel.of(
@@ -176,7 +176,7 @@ record CheckOptions(
      */
     CheckRequest about(String model, History history) {
         CheckRequest named = about(model); // rejects options that do not fit the model
-        if (model.equals("map") && keyBy == null && hasKeysBeside(history)) {
+        if (model.equals("map") && keyBy == null && hasKeyField(history)) {
             throw new IllegalArgumentException(
                     "--model map expects values of the form [key v], but these operations have the key in a"
                             + " separate field; use --model kv --key-by :key");
@@ -194,7 +194,7 @@ record CheckOptions(
                 .takenFor("total-queue" + (inOrder ? " -o in-order=yes" : "") + ", because the queue was drained");
     }
 
-    private static boolean hasKeysBeside(History history) {
+    private static boolean hasKeyField(History history) {
         return Likeness.of(history).filter(like -> like.model().equals("kv")).isPresent()
                 && history.extra(history.judged().get(0).invokedRank(), "key") != null;
     }

@@ -107,7 +107,7 @@ record CheckRequest(
 
         @Override
         public Optional<String> vacuity(History history) {
-            return checker instanceof TellsVacuity knowing ? knowing.vacuity(history) : Optional.empty();
+            return checker instanceof TellsVacuity source ? source.vacuity(history) : Optional.empty();
         }
     }
 

@@ -55,16 +55,17 @@ final class NamedCheckers {
             return new Known(Set.of(), false, (given, keyBy) -> checker);
         }
 
-        static Known ofEachKey(Set<String> options, Function<Given, Checker> made) {
+        static Known ofEachKey(Set<String> options, Function<Given, Checker> factory) {
             return new Known(
                     options,
                     true,
-                    (given, keyBy) ->
-                            keyBy.equals(KeyBy.NONE) ? made.apply(given) : new PerKeyChecker(made.apply(given), keyBy));
+                    (given, keyBy) -> keyBy.equals(KeyBy.NONE)
+                            ? factory.apply(given)
+                            : new PerKeyChecker(factory.apply(given), keyBy));
         }
 
-        static Known of(Set<String> options, Function<Given, Checker> made) {
-            return new Known(options, false, (given, keyBy) -> made.apply(given));
+        static Known of(Set<String> options, Function<Given, Checker> factory) {
+            return new Known(options, false, (given, keyBy) -> factory.apply(given));
         }
     }
 
@@ -72,7 +73,7 @@ final class NamedCheckers {
             Map.entry("set-full", Known.ofEachKey(Set.of("fresh-reads", "final-reads", "duplicates"), given -> {
                 SetFullChecker checker = new SetFullChecker();
                 checker = given.isSo("duplicates") ? checker.allowingDuplicates() : checker;
-                checker = given.asksEveryFinalRead() ? checker.inEveryFinalRead() : checker;
+                checker = given.wantsEveryFinalRead() ? checker.inEveryFinalRead() : checker;
                 return given.isSo("fresh-reads") ? checker.freshReads() : checker;
             })),
             Map.entry("total-queue", Known.ofEachKey(Set.of("in-order", "redelivers"), given -> {
@@ -90,7 +91,7 @@ final class NamedCheckers {
             Map.entry("counter-bounds", Known.ofEachKey(Set.of("initial", "reads"), given -> {
                 CounterBoundsChecker checker =
                         new CounterBoundsChecker().startingAt(Objects.requireNonNullElse(given.number("initial"), 0L));
-                return given.asksFinalReadsOnly() ? checker.finalReadsOnly() : checker;
+                return given.wantsFinalReadsOnly() ? checker.finalReadsOnly() : checker;
             })),
             Map.entry("monotonic", Known.ofEachKey(Set.of("across-processes"), given -> {
                 MonotonicChecker checker = new MonotonicChecker();
@@ -117,7 +118,7 @@ final class NamedCheckers {
                         .register(new Register(null, given.nilObserved))
                         .keyBy(keyBy);
             })),
-            Map.entry("access", Known.of(Set.of("scope"), given -> new AccessChecker(given.asksScopeOfNode()))),
+            Map.entry("access", Known.of(Set.of("scope"), given -> new AccessChecker(given.wantsNodeScope()))),
             Map.entry(
                     "atomic-commit",
                     Known.of(
@@ -157,7 +158,7 @@ final class NamedCheckers {
                     && OptionValues.lookUp(OPTION + " " + option, "value", value, Map.of("yes", true, "no", false));
         }
 
-        boolean asksEveryFinalRead() {
+        boolean wantsEveryFinalRead() {
             return OptionValues.lookUp(
                     OPTION + " final-reads",
                     "value",
@@ -165,7 +166,7 @@ final class NamedCheckers {
                     Map.of("marked", false, "every", true));
         }
 
-        boolean asksFinalReadsOnly() {
+        boolean wantsFinalReadsOnly() {
             return OptionValues.lookUp(
                     OPTION + " reads",
                     "value",
@@ -173,7 +174,7 @@ final class NamedCheckers {
                     Map.of("every", false, "final", true));
         }
 
-        boolean asksScopeOfNode() {
+        boolean wantsNodeScope() {
             return OptionValues.lookUp(
                     OPTION + " scope",
                     "value",
@@ -181,8 +182,8 @@ final class NamedCheckers {
                     Map.of("cluster", false, "node", true));
         }
 
-        long settle(long preset) {
-            long seconds = Objects.requireNonNullElse(number("settle"), preset);
+        long settle(long byDefault) {
+            long seconds = Objects.requireNonNullElse(number("settle"), byDefault);
             if (seconds < 0) {
                 throw new IllegalArgumentException(OPTION + " settle: must be 0 or more seconds, not " + seconds);
             }

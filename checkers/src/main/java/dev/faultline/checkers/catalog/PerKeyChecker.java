@@ -40,11 +40,11 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
     @Override
     public Finding find(History history) {
         Map<String, Object> details = new LinkedHashMap<>();
-        Verdict verdict = judge(history, details);
+        Verdict verdict = decide(history, details);
         return new Finding(name(), verdict, verdict instanceof Valid ? details : Map.of());
     }
 
-    private Verdict judge(History history, Map<String, Object> details) {
+    private Verdict decide(History history, Map<String, Object> details) {
         Map<@Nullable Object, Operations> parts;
         try {
             Operations all = history.columns();

@@ -71,7 +71,7 @@ final class UnreadUpdates {
     }
 
     /** A few unread adds are normal. They make the verdict UNKNOWN if they are the majority, and a read after them failed. */
-    Optional<String> doubt() {
+    Optional<String> whyUnknown() {
         return lastReadFailed && 2 * unreadAdds > adds
                 ? Optional.of("the last read failed, so no read followed " + unreadAdds + " of " + adds
                         + " acknowledged " + noun + "s")

@@ -54,15 +54,15 @@ final class UnusedAnswers {
 
     /** @param checksRefusals whether the model checks failed compare-and-sets */
     Finding qualify(Finding finding, boolean checksRefusals) {
-        Optional<String> doubt = missingMessages().or(this::failedFinalRead);
+        Optional<String> whyUnknown = missingMessages().or(this::failedFinalRead);
         List<String> gaps = new ArrayList<>();
-        if (doubt.isEmpty() && finding.verdict() instanceof Valid) {
+        if (whyUnknown.isEmpty() && finding.verdict() instanceof Valid) {
             UnreadUpdates unread = new UnreadUpdates(all, call -> CounterUpdates.key(history, keys(), call));
-            doubt = unread.doubt();
+            whyUnknown = unread.whyUnknown();
             unread.gap().or(this::untakenMessages).ifPresent(gaps::add);
         }
-        if (doubt.isPresent()) {
-            return new Finding(finding.checker(), Unknown.Kind.NO_FINAL_READ.because(doubt.get()), Map.of());
+        if (whyUnknown.isPresent()) {
+            return new Finding(finding.checker(), Unknown.Kind.NO_FINAL_READ.because(whyUnknown.get()), Map.of());
         }
         failedReads().ifPresent(gaps::add);
         if (!checksRefusals) {

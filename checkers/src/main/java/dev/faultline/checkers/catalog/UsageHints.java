@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 record UsageHints(@Nullable Model<?> model, KeyBy keyBy, Source other) {
     /** For checkers whose verdicts themselves say what is wrong with a history. */
-    static final UsageHints NONE = new UsageHints(null, KeyBy.NONE, (history, verdict, late) -> Optional.empty());
+    static final UsageHints NONE = new UsageHints(null, KeyBy.NONE, (history, verdict, timedOut) -> Optional.empty());
 
     interface Source {
-        Optional<String> hint(History history, Verdict verdict, BooleanSupplier late);
+        Optional<String> hint(History history, Verdict verdict, BooleanSupplier timedOut);
     }
 
     static UsageHints of(Model<?> model, KeyBy keyBy) {
@@ -36,13 +36,13 @@ record UsageHints(@Nullable Model<?> model, KeyBy keyBy, Source other) {
         return new UsageHints(
                 null,
                 KeyBy.NONE,
-                (history, verdict, late) ->
+                (history, verdict, timedOut) ->
                         Hints.ofTransactions(history, verdict).map(Hint::toString));
     }
 
     /** For a checker that supports keys but was given none. */
     static UsageHints ofOneObject() {
-        return new UsageHints(null, KeyBy.NONE, (history, verdict, late) -> forgottenKeys(history, verdict));
+        return new UsageHints(null, KeyBy.NONE, (history, verdict, timedOut) -> forgottenKeys(history, verdict));
     }
 
     private static Optional<String> forgottenKeys(History history, Verdict verdict) {
@@ -61,7 +61,8 @@ record UsageHints(@Nullable Model<?> model, KeyBy keyBy, Source other) {
         return new UsageHints(
                 model,
                 keyBy,
-                (history, verdict, late) -> other.hint(history, verdict, late).or(() -> more.hint(history, verdict)));
+                (history, verdict, timedOut) ->
+                        other.hint(history, verdict, timedOut).or(() -> more.hint(history, verdict)));
     }
 
     /** Adds the hint for a key-value store whose gets of nil were left out of the recorded history. */
@@ -69,13 +70,13 @@ record UsageHints(@Nullable Model<?> model, KeyBy keyBy, Source other) {
         return new UsageHints(
                 model,
                 keyBy,
-                (history, verdict, late) -> model != null && verdict instanceof Valid
-                        ? Hints.ofIgnoredNils(recorded, model, keyBy, late).map(Hint::toString)
-                        : other.hint(history, verdict, late));
+                (history, verdict, timedOut) -> model != null && verdict instanceof Valid
+                        ? Hints.ofIgnoredNils(recorded, model, keyBy, timedOut).map(Hint::toString)
+                        : other.hint(history, verdict, timedOut));
     }
 
-    Optional<String> hint(History history, Verdict verdict, BooleanSupplier late) {
-        Optional<Hint> ofModel = model == null ? Optional.empty() : Hints.of(history, model, keyBy, verdict, late);
-        return ofModel.isPresent() ? Optional.of(ofModel.get().toString()) : other.hint(history, verdict, late);
+    Optional<String> hint(History history, Verdict verdict, BooleanSupplier timedOut) {
+        Optional<Hint> ofModel = model == null ? Optional.empty() : Hints.of(history, model, keyBy, verdict, timedOut);
+        return ofModel.isPresent() ? Optional.of(ofModel.get().toString()) : other.hint(history, verdict, timedOut);
     }
 }

@@ -22,9 +22,9 @@ final class Answers {
         if (!operations.ok()[read]) {
             return false;
         }
-        int asked = operations.arguments()[read];
-        if (nil == UNKNOWN && operations.valueTable().get(asked) == null) {
-            nil = asked;
+        int argument = operations.arguments()[read];
+        if (nil == UNKNOWN && operations.valueTable().get(argument) == null) {
+            nil = argument;
         }
         int answered = operations.results()[read];
         return nil == UNKNOWN ? operations.valueTable().get(answered) != null : answered != nil;

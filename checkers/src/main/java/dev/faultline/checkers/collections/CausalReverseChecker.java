@@ -48,7 +48,7 @@ public final class CausalReverseChecker implements Checker {
     public Finding find(History history) {
         try {
             Operations operations = history.columns();
-            return judge(
+            return decide(
                     operations,
                     isOfKeys(operations) ? Reverses.ofKeys(SingleWrites.of(history)) : Reverses.ofElements(operations));
         } catch (MalformedOperation e) {
@@ -70,17 +70,17 @@ public final class CausalReverseChecker implements Checker {
         return false;
     }
 
-    private Finding judge(Operations operations, Reverses reverses) {
+    private Finding decide(Operations operations, Reverses reverses) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("writes", reverses.writes());
         details.put("reads", reverses.reads());
         details.put("reads in reverse", reverses.found().size());
-        String doubt = reverses.doubt();
+        String whyUnknown = reverses.whyUnknown();
         Verdict verdict;
         if (!reverses.found().isEmpty()) {
-            verdict = Verdict.invalid(tale(operations, reverses));
-        } else if (doubt != null) {
-            verdict = Verdict.unknown(doubt);
+            verdict = Verdict.invalid(witness(operations, reverses));
+        } else if (whyUnknown != null) {
+            verdict = Verdict.unknown(whyUnknown);
         } else if (reverses.reads() == 0) {
             verdict = Unknown.Kind.NOTHING_TESTED.because("no read was answered");
         } else {
@@ -91,7 +91,7 @@ public final class CausalReverseChecker implements Checker {
         return new Finding(name(), verdict, details);
     }
 
-    private static DescribedWitness tale(Operations operations, Reverses reverses) {
+    private static DescribedWitness witness(Operations operations, Reverses reverses) {
         Reverses.Reverse first = reverses.found().get(0);
         Operation read = operations.operation(first.read());
         Operation missed = operations.operation(first.missed());

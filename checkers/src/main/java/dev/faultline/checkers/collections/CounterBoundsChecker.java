@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * nil are ignored. The time is linear.
  */
 public final class CounterBoundsChecker implements Checker {
-    private static final int TOLD_MAX = 20;
+    private static final int SHOWN_MAX = 20;
     private static final int CITED_MAX = 5;
 
     private final long initial;
@@ -91,7 +91,7 @@ public final class CounterBoundsChecker implements Checker {
 
     /** A read that missed its bounds. */
     private record Wrong(Operation read, long value, long least, long most) {
-        String words() {
+        String describe() {
             return Words.who(read) + " read " + value + ", but it had to be "
                     + (value < least || value > most ? "" : "one of the possible sums ")
                     + (least == most ? Long.toString(least) : "between " + least + " and " + most);
@@ -107,22 +107,22 @@ public final class CounterBoundsChecker implements Checker {
         private final Operations operations;
         private final boolean finalOnly;
         private final IntArrayList reads = new IntArrayList();
-        private final IntArrayList changes = new IntArrayList();
+        private final IntArrayList updates = new IntArrayList();
         private final LongArrayList unknown = new LongArrayList();
         private final List<Wrong> wrong = new ArrayList<>();
 
         /** Prefix sums by rank of the invoked and the acknowledged updates, with each sign kept separately. */
-        private final long[] upAsked;
+        private final long[] upInvoked;
 
-        private final long[] downAsked;
-        private final long[] upDone;
-        private final long[] downDone;
+        private final long[] downInvoked;
+        private final long[] upAcked;
+        private final long[] downAcked;
 
         /** The rank of the last invocation or acknowledgement of an update. */
-        private int lastChange = -1;
+        private int lastUpdate = -1;
 
         /** The possible sums of the updates of unknown outcome, computed on demand. */
-        private @Nullable SubsetSums uncertain;
+        private @Nullable SubsetSums unknownSums;
 
         /** Whether there were too many such sums to decide a read. */
         private boolean undecided;
@@ -132,36 +132,36 @@ public final class CounterBoundsChecker implements Checker {
             this.history = history;
             this.operations = history.columns();
             this.finalOnly = finalOnly;
-            this.upAsked = new long[ranks + 1];
-            this.downAsked = new long[ranks + 1];
-            this.upDone = new long[ranks + 1];
-            this.downDone = new long[ranks + 1];
+            this.upInvoked = new long[ranks + 1];
+            this.downInvoked = new long[ranks + 1];
+            this.upAcked = new long[ranks + 1];
+            this.downAcked = new long[ranks + 1];
             for (int op = 0; op < operations.size(); op++) {
-                sort(op);
+                classify(op);
             }
-            upDone[0] = Math.max(0, initial);
-            upAsked[0] = Math.max(0, initial);
-            downDone[0] = Math.min(0, initial);
-            downAsked[0] = Math.min(0, initial);
-            for (long[] sums : List.of(upAsked, downAsked, upDone, downDone)) {
+            upAcked[0] = Math.max(0, initial);
+            upInvoked[0] = Math.max(0, initial);
+            downAcked[0] = Math.min(0, initial);
+            downInvoked[0] = Math.min(0, initial);
+            for (long[] sums : List.of(upInvoked, downInvoked, upAcked, downAcked)) {
                 for (int rank = 0; rank < ranks; rank++) {
                     sums[rank + 1] = Math.addExact(sums[rank], sums[rank + 1]);
                 }
             }
-            reads.forEach(this::judge);
+            reads.forEach(this::checkRead);
             wrong.sort(Comparator.comparingInt(w -> w.read.completedRank()));
         }
 
-        private void sort(int op) {
+        private void classify(int op) {
             switch (operations.functionTable().get(operations.functions()[op])) {
                 case "read" -> {
                     if (operations.ok()[op] && value(operations.results()[op]) != null && isChecked(op)) {
                         reads.add(op);
                     }
                 }
-                case "add" -> change(op, amount(op, 0));
-                case "increment" -> change(op, amount(op, 1));
-                case "decrement" -> change(op, Math.negateExact(amount(op, 1)));
+                case "add" -> addUpdate(op, amount(op, 0));
+                case "increment" -> addUpdate(op, amount(op, 1));
+                case "decrement" -> addUpdate(op, Math.negateExact(amount(op, 1)));
                 default ->
                     throw new MalformedOperation(
                             operations.operation(op) + ": expected add, increment, decrement or read");
@@ -181,52 +181,52 @@ public final class CounterBoundsChecker implements Checker {
         /**
          * Returns the amount of an update.
          *
-         * @param usual the default amount, or 0 if the operation must state one
+         * @param fallback the default amount, or 0 if the operation must state one
          */
-        private long amount(int op, long usual) {
+        private long amount(int op, long fallback) {
             Object amount = value(operations.arguments()[op]);
-            if (amount == null && usual != 0) {
-                return usual;
+            if (amount == null && fallback != 0) {
+                return fallback;
             }
-            return whole(op, amount);
+            return asLong(op, amount);
         }
 
-        private long whole(int op, @Nullable Object value) {
+        private long asLong(int op, @Nullable Object value) {
             if (value instanceof Long number) {
                 return number;
             }
             throw new MalformedOperation(operations.operation(op) + ": expected a whole number");
         }
 
-        private void change(int op, long amount) {
-            changes.add(op);
-            lastChange =
-                    Math.max(lastChange, (operations.ok()[op] ? operations.completed() : operations.invoked())[op]);
+        private void addUpdate(int op, long amount) {
+            updates.add(op);
+            lastUpdate =
+                    Math.max(lastUpdate, (operations.ok()[op] ? operations.completed() : operations.invoked())[op]);
             if (!operations.ok()[op]) {
                 unknown.add(amount);
             }
-            (amount > 0 ? upAsked : downAsked)[operations.invoked()[op] + 1] = amount;
+            (amount > 0 ? upInvoked : downInvoked)[operations.invoked()[op] + 1] = amount;
             if (operations.ok()[op]) {
-                (amount > 0 ? upDone : downDone)[operations.completed()[op] + 1] = amount;
+                (amount > 0 ? upAcked : downAcked)[operations.completed()[op] + 1] = amount;
             }
         }
 
-        private void judge(int op) {
+        private void checkRead(int op) {
             int begin = operations.invoked()[op];
             int end = operations.completed()[op];
-            long least = Math.addExact(upDone[begin], downAsked[end]);
-            long most = Math.addExact(downDone[begin], upAsked[end]);
-            long value = whole(op, value(operations.results()[op]));
-            if (value < least || value > most || (finalOnly && begin > lastChange && isNoSum(value - least))) {
-                wrong.add(new Wrong(operations.operation(op), value, least, most));
+            long min = Math.addExact(upAcked[begin], downInvoked[end]);
+            long max = Math.addExact(downAcked[begin], upInvoked[end]);
+            long value = asLong(op, value(operations.results()[op]));
+            if (value < min || value > max || (finalOnly && begin > lastUpdate && isNoSum(value - min))) {
+                wrong.add(new Wrong(operations.operation(op), value, min, max));
             }
         }
 
-        private boolean isNoSum(long aboveLeast) {
-            uncertain = uncertain == null ? new SubsetSums(unknown) : uncertain;
-            boolean found = uncertain.contains(aboveLeast);
-            undecided |= !found && !uncertain.isComplete();
-            return !found && uncertain.isComplete();
+        private boolean isNoSum(long aboveMin) {
+            unknownSums = unknownSums == null ? new SubsetSums(unknown) : unknownSums;
+            boolean found = unknownSums.contains(aboveMin);
+            undecided |= !found && !unknownSums.isComplete();
+            return !found && unknownSums.isComplete();
         }
 
         private Verdict withoutWrongRead() {
@@ -242,39 +242,39 @@ public final class CounterBoundsChecker implements Checker {
         }
 
         Finding finding(String name) {
-            int end = upDone.length - 1;
+            int end = upAcked.length - 1;
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("reads", reads.size());
             details.put("wrong reads", wrong.size());
-            details.put("acknowledged sum", Math.addExact(upDone[end], downDone[end]));
-            details.put("least in the end", Math.addExact(upDone[end], downAsked[end]));
-            details.put("most in the end", Math.addExact(downDone[end], upAsked[end]));
+            details.put("acknowledged sum", Math.addExact(upAcked[end], downAcked[end]));
+            details.put("least in the end", Math.addExact(upAcked[end], downInvoked[end]));
+            details.put("most in the end", Math.addExact(downAcked[end], upInvoked[end]));
             if (!wrong.isEmpty()) {
                 details.put(
                         "first wrong reads",
-                        wrong.stream().limit(TOLD_MAX).map(Wrong::words).toList());
+                        wrong.stream().limit(SHOWN_MAX).map(Wrong::describe).toList());
             }
-            Verdict verdict = wrong.isEmpty() ? withoutWrongRead() : Verdict.invalid(tale(wrong.get(0)));
+            Verdict verdict = wrong.isEmpty() ? withoutWrongRead() : Verdict.invalid(witness(wrong.get(0)));
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness tale(Wrong first) {
+        private DescribedWitness witness(Wrong first) {
             int begin = first.read.invokedRank();
             int end = first.read.completedRank();
-            long sure = upDone[begin] + downDone[begin];
-            List<String> story = new ArrayList<>();
-            story.add("the updates acknowledged before the read began" + Words.at(" at ", first.read.invokedAt())
-                    + " add up to " + sure);
-            story.add(
+            long acked = upAcked[begin] + downAcked[begin];
+            List<String> lines = new ArrayList<>();
+            lines.add("the updates acknowledged before the read began" + Words.at(" at ", first.read.invokedAt())
+                    + " add up to " + acked);
+            lines.add(
                     first.least == first.most
                             ? "no other update was in progress or of unknown outcome"
                             : "updates in progress or of unknown outcome could have changed that by "
-                                    + (first.least - sure) + " to " + (first.most - sure));
+                                    + (first.least - acked) + " to " + (first.most - acked));
             List<Cited> cited = new ArrayList<>();
             cited.add(Cited.culprit(first.read, "read " + first.value + ", not " + first.allowed()));
             IntArrayList open = new IntArrayList();
             int last = -1;
-            for (int op : changes) {
+            for (int op : updates) {
                 int done = operations.completed()[op];
                 if (done < begin) {
                     last = last < 0 || done > operations.completed()[last] ? op : last;
@@ -294,8 +294,8 @@ public final class CounterBoundsChecker implements Checker {
                     : "; " + Words.count(wrong.size()) + " of " + Words.count(reads.size(), "read", "reads")
                             + " are wrong";
             return new DescribedWitness(
-                    first.words() + others,
-                    story,
+                    first.describe() + others,
+                    lines,
                     cited,
                     Map.of(
                             "reads",

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li><em>Final</em> reads are marked {@code :final? true}, which means that the system had time to settle. If none
- *       is marked and {@code every} is set, they are the reads that began after the last add was acknowledged.
+ *       is marked and {@code unmarkedAreFinal} is set, they are those begun after the last add was acknowledged.
  *   <li><em>Last</em> reads are those after whose completion no read began. Any of them may have taken effect last. If
  *       that read lacks an element, the element is lost; otherwise it was only late.
  *   <li>Each reader's <em>latest</em> read counts if it began after the last add was acknowledged. An element that it
@@ -40,12 +40,12 @@ final class FinalReads {
 
     private final SetTimelines set;
     private final IntList stale;
-    private final boolean every;
+    private final boolean unmarkedAreFinal;
     private final int lastAcknowledged;
-    private final IntList finals;
+    private final IntList finalReads;
 
     /** The readers whose final reads were all unsuccessful, each mapped to whether it is a node. */
-    private final Map<String, Boolean> silent = new TreeMap<>();
+    private final Map<String, Boolean> failedReaders = new TreeMap<>();
 
     private final Lacks missing;
     private final Lacks undecided;
@@ -54,46 +54,46 @@ final class FinalReads {
      * Finds the groups of reads, and the elements that they lack.
      *
      * @param stale the stale elements; apart from lost ones, only these can be missing from a read
-     * @param every whether unmarked reads count as final if no read is marked
+     * @param unmarkedAreFinal whether unmarked reads count as final if no read is marked
      */
-    FinalReads(History history, SetTimelines set, IntList stale, boolean every) {
+    FinalReads(History history, SetTimelines set, IntList stale, boolean unmarkedAreFinal) {
         this.set = set;
         this.stale = stale;
-        this.every = every;
+        this.unmarkedAreFinal = unmarkedAreFinal;
         Operations all = history.columnsWithFailed();
-        int reading = all.functionTable().indexOf("read");
+        int readFunction = all.functionTable().indexOf("read");
         this.lastAcknowledged = IntStream.range(0, all.size())
-                .filter(op -> all.functions()[op] != reading && all.ok()[op])
+                .filter(op -> all.functions()[op] != readFunction && all.ok()[op])
                 .map(op -> all.completed()[op])
                 .max()
                 .orElse(-1);
-        List<Operation> asked = asked(history, all, reading);
+        List<Operation> invoked = invokedFinalReads(history, all, readFunction);
         IntSet ranks = new IntOpenHashSet();
-        for (Operation read : asked) {
+        for (Operation read : invoked) {
             ranks.add(read.invokedRank());
-            silent.put(SetGaps.reader(read), read.node() != null);
+            failedReaders.put(SetGaps.reader(read), read.node() != null);
         }
-        this.finals = reads(read -> ranks.contains(set.invoked(read)));
-        finals.forEach(read -> silent.remove(SetGaps.reader(set.outline(read))));
-        this.missing = new Lacks(set, finals, stale);
-        this.undecided = new Lacks(set, last(), stale);
+        this.finalReads = reads(read -> ranks.contains(set.invoked(read)));
+        finalReads.forEach(read -> failedReaders.remove(SetGaps.reader(set.outline(read))));
+        this.missing = new Lacks(set, finalReads, stale);
+        this.undecided = new Lacks(set, lastCandidates(), stale);
     }
 
     /** The final reads that were invoked, with any outcome. */
-    private List<Operation> asked(History history, Operations all, int read) {
-        List<Operation> marked = those(
+    private List<Operation> invokedFinalReads(History history, Operations all, int read) {
+        List<Operation> marked = select(
                 all,
                 op -> all.functions()[op] == read
                         && (isMarked(history, all.invoked()[op])
                                 || (all.ok()[op] && isMarked(history, all.completed()[op]))));
-        return every && marked.isEmpty()
-                ? those(all, op -> all.functions()[op] == read && all.invoked()[op] > lastAcknowledged)
+        return unmarkedAreFinal && marked.isEmpty()
+                ? select(all, op -> all.functions()[op] == read && all.invoked()[op] > lastAcknowledged)
                 : marked;
     }
 
-    private static List<Operation> those(Operations all, IntPredicate which) {
+    private static List<Operation> select(Operations all, IntPredicate filter) {
         return IntStream.range(0, all.size())
-                .filter(which)
+                .filter(filter)
                 .mapToObj(all::operation)
                 .toList();
     }
@@ -102,14 +102,14 @@ final class FinalReads {
         return Boolean.TRUE.equals(history.extra(rank, MARK));
     }
 
-    private IntList reads(IntPredicate which) {
-        return IntArrayList.toList(set.latestFirst().filter(which));
+    private IntList reads(IntPredicate filter) {
+        return IntArrayList.toList(set.latestFirst().filter(filter));
     }
 
     /** The last reads, except for a slow read that the final reads or another read of the same reader overtook. */
-    private IntList last() {
+    private IntList lastCandidates() {
         int lastBegun = set.latestFirst().map(set::invoked).findFirst().orElse(-1);
-        int firstFinal = finals.isEmpty() ? -1 : set.invoked(finals.getInt(finals.size() - 1));
+        int firstFinal = finalReads.isEmpty() ? -1 : set.invoked(finalReads.getInt(finalReads.size() - 1));
         IntList open = reads(read -> set.completed(read) > lastBegun && set.invoked(read) >= firstFinal);
         int firstOpen = open.isEmpty() ? lastBegun : set.invoked(open.getInt(open.size() - 1));
         Map<String, Integer> firstEnded = new HashMap<>();
@@ -137,7 +137,7 @@ final class FinalReads {
 
     /** The number of successful final reads. */
     int size() {
-        return finals.size();
+        return finalReads.size();
     }
 
     /** What final reads lack. */
@@ -147,31 +147,33 @@ final class FinalReads {
 
     /** The elements that some reader still lacked in the latest of its final reads. */
     IntList absent() {
-        return new Lacks(set, latestOfEachReader(finals), missing.elements()).elements();
+        return new Lacks(set, latestOfEachReader(finalReads), missing.elements()).elements();
     }
 
     /** Why the verdict is UNKNOWN although no violation was found. */
-    Optional<String> doubt() {
+    Optional<String> whyUnknown() {
         if (!undecided.elements().isEmpty()) {
             return Optional.of("the last reads overlap and differ, so their order decides whether " + undecided.which()
                     + (undecided.elements().size() == 1 ? " is" : " are") + " lost or late: " + undecided.first()
                     + "; end the history with reads marked :final? true, after the system has settled"
-                    + (every || !finals.isEmpty() ? "" : ", or set final-reads=every if it had already settled"));
+                    + (unmarkedAreFinal || !finalReads.isEmpty()
+                            ? ""
+                            : ", or set final-reads=every if it had already settled"));
         }
-        if (every && finals.isEmpty()) {
+        if (unmarkedAreFinal && finalReads.isEmpty()) {
             return Optional.of("no final read was answered");
         }
         // A process whose read got no response may have retried under another number.
-        return every && silent.containsValue(true) ? Optional.of(silence()) : Optional.empty();
+        return unmarkedAreFinal && failedReaders.containsValue(true) ? Optional.of(noReplyMessage()) : Optional.empty();
     }
 
     /** A caveat to report with a VALID verdict. */
     Optional<String> remark() {
-        if (!silent.isEmpty()) {
-            return Optional.of(silence());
+        if (!failedReaders.isEmpty()) {
+            return Optional.of(noReplyMessage());
         }
-        IntList latest =
-                latestOfEachReader(finals.isEmpty() ? reads(read -> set.invoked(read) > lastAcknowledged) : finals);
+        IntList latest = latestOfEachReader(
+                finalReads.isEmpty() ? reads(read -> set.invoked(read) > lastAcknowledged) : finalReads);
         Lacks behind = new Lacks(set, latest, stale);
         return behind.elements().isEmpty()
                 ? divergence(latest)
@@ -201,8 +203,8 @@ final class FinalReads {
                 + " reads would show");
     }
 
-    private String silence() {
-        return "no final read of " + String.join(", ", silent.keySet())
+    private String noReplyMessage() {
+        return "no final read of " + String.join(", ", failedReaders.keySet())
                 + " was answered, so elements may be missing there";
     }
 }

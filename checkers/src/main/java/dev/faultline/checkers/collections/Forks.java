@@ -27,7 +27,7 @@ final class Forks {
 
     private final SingleWrites writes;
     private final Map<IntArrayList, int[]> lines = new LinkedHashMap<>();
-    private int telling;
+    private int partialReads;
     private boolean comparable;
     private boolean undecided;
 
@@ -39,8 +39,8 @@ final class Forks {
     }
 
     /** How many reads saw some writes and missed others. */
-    int telling() {
-        return telling;
+    int partialReads() {
+        return partialReads;
     }
 
     /** How many different sets of keys were read. */
@@ -77,7 +77,7 @@ final class Forks {
             keys.add(writes.key(place));
             count += writes.isSeen(place) ? 1 : 0;
         }
-        telling += count > 0 && count < size ? 1 : 0;
+        partialReads += count > 0 && count < size ? 1 : 0;
         int[] line = lines.get(keys);
         if (line == null) {
             line = new int[size + 1];
@@ -123,11 +123,11 @@ final class Forks {
         Long2IntOpenHashMap pairs = new Long2IntOpenHashMap();
         pairs.defaultReturnValue(NONE);
         LongOpenHashSet common = new LongOpenHashSet();
-        long looked = 0;
+        long visited = 0;
         for (int[] line : lines.values()) {
             List<int[]> seen = seenFirst(line, groupsOf);
-            looked += (long) seen.size() * seen.size();
-            if (looked > PAIRS_MAX) {
+            visited += (long) seen.size() * seen.size();
+            if (visited > PAIRS_MAX) {
                 undecided = true;
                 return null;
             }

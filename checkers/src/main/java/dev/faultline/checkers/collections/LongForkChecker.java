@@ -43,24 +43,24 @@ public final class LongForkChecker implements Checker {
     @Override
     public Finding find(History history) {
         try {
-            return judge(SingleWrites.of(history));
+            return decide(SingleWrites.of(history));
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
-    private Finding judge(SingleWrites writes) {
+    private Finding decide(SingleWrites writes) {
         Forks forks = new Forks(writes);
         Optional<Forks.Fork> fork = forks.find();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("reads", writes.reads());
-        details.put("reads that saw some writes and missed others", forks.telling());
+        details.put("reads that saw some writes and missed others", forks.partialReads());
         details.put("sets of keys read", forks.groups());
-        String doubt = writes.doubt();
+        String whyUnknown = writes.whyUnknown();
         Verdict verdict = fork.isPresent()
-                ? Verdict.invalid(tale(writes, fork.get()))
-                : doubt != null
-                        ? Unknown.Kind.UNREADABLE.because(doubt)
+                ? Verdict.invalid(witness(writes, fork.get()))
+                : whyUnknown != null
+                        ? Unknown.Kind.UNREADABLE.because(whyUnknown)
                         : forks.undecided()
                                 ? Unknown.Kind.LIMIT.because(
                                         "reads of different keys have too many pairs of keys in common")
@@ -71,7 +71,7 @@ public final class LongForkChecker implements Checker {
         return new Finding(name(), verdict, details);
     }
 
-    private static DescribedWitness tale(SingleWrites writes, Forks.Fork fork) {
+    private static DescribedWitness witness(SingleWrites writes, Forks.Fork fork) {
         Operation first = writes.operations.operation(writes.operation(fork.first()));
         Operation second = writes.operations.operation(writes.operation(fork.second()));
         String x = writes.shownKey(fork.x());

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MonotonicChecker implements Checker {
     private static final int NONE = -1;
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     private final boolean everywhere;
 
@@ -124,12 +124,12 @@ public final class MonotonicChecker implements Checker {
         }
 
         private void compareByProcess() {
-            int[] most = new int[Arrays.stream(operations.processes()).max().orElse(NONE) + 1];
-            Arrays.fill(most, NONE);
+            int[] max = new int[Arrays.stream(operations.processes()).max().orElse(NONE) + 1];
+            Arrays.fill(max, NONE);
             for (int read : reads) {
                 int process = operations.processes()[read];
-                compare(read, most[process]);
-                most[process] = most[process] == NONE || isLess(most[process], read) ? read : most[process];
+                compare(read, max[process]);
+                max[process] = max[process] == NONE || isLess(max[process], read) ? read : max[process];
             }
         }
 
@@ -139,13 +139,13 @@ public final class MonotonicChecker implements Checker {
             Arrays.setAll(ends, i -> (long) operations.completed()[reads.getInt(i)] << 32 | reads.getInt(i));
             Arrays.sort(ends);
             int ended = 0;
-            int most = NONE;
+            int max = NONE;
             for (int read : reads) {
                 while (operations.completed()[(int) ends[ended]] < operations.invoked()[read]) {
                     int before = (int) ends[ended++];
-                    most = most == NONE || isLess(most, before) ? before : most;
+                    max = max == NONE || isLess(max, before) ? before : max;
                 }
-                compare(read, most);
+                compare(read, max);
             }
         }
 
@@ -164,19 +164,19 @@ public final class MonotonicChecker implements Checker {
             details.put("reads", reads.size());
             details.put("went back", back.size() / 2);
             Verdict verdict = !back.isEmpty()
-                    ? Verdict.invalid(tale())
+                    ? Verdict.invalid(witness())
                     : compared == 0 ? Unknown.Kind.NOTHING_TESTED.because("no read followed another") : Verdict.valid();
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness tale() {
-            List<String> story = new ArrayList<>();
+        private DescribedWitness witness() {
+            List<String> lines = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
             for (int i = 0; i < back.size(); i += 2) {
                 Operation read = operations.operation(back.getInt(i));
-                if (i < 2 * TOLD_MAX) {
+                if (i < 2 * SHOWN_MAX) {
                     Operation more = operations.operation(back.getInt(i + 1));
-                    story.add(Words.who(more) + " read " + Edn.print(more.result())
+                    lines.add(Words.who(more) + " read " + Edn.print(more.result())
                             + Words.at(" at ", more.completedAt()) + ", and later " + Words.who(read) + " read "
                             + Edn.print(read.result()) + Words.at(" at ", read.completedAt()));
                     cited.add(Cited.context(more, "read a higher value earlier"));
@@ -192,7 +192,7 @@ public final class MonotonicChecker implements Checker {
                             ? ""
                             : "; " + Words.count(back.size() / 2, "read", "reads") + " returned a decreased value");
             return new DescribedWitness(
-                    summary, story, cited, Map.of("reads", reads.size(), "wentBack", back.size() / 2));
+                    summary, lines, cited, Map.of("reads", reads.size(), "wentBack", back.size() / 2));
         }
     }
 }

@@ -59,11 +59,11 @@ record Overtaking(int count, int late, int early) {
                     lastOfDrain[drain] = earlier;
                 }
             }
-            int beside = lastOfDrain[deliveries.operation(delivery)];
+            int sibling = lastOfDrain[deliveries.operation(delivery)];
             int early = last != NONE && deliveries.invoked(deliveryOf[last]) > deliveries.completed(delivery)
                     ? last
-                    : beside != NONE && deliveries.place(deliveryOf[beside]) > deliveries.place(delivery)
-                            ? beside
+                    : sibling != NONE && deliveries.place(deliveryOf[sibling]) > deliveries.place(delivery)
+                            ? sibling
                             : NONE;
             if (early != NONE) {
                 found = found.count == 0

@@ -28,20 +28,20 @@ final class QueueFates {
     final Operations operations;
 
     /** Whether a message leaves the queue only after the history records its delivery. */
-    private final boolean keepsUntilTold;
+    private final boolean keepsUntilAck;
 
     private final ElementNumbers numbers = new ElementNumbers();
-    private final IntArrayList asked = new IntArrayList();
+    private final IntArrayList enqueueOps = new IntArrayList();
     private final Deliveries deliveries;
     private final Map<Integer, Operation> receivers = new HashMap<>();
 
     /** Operations that found the queue empty, and those that may have taken one message, by invocation. */
-    private final IntArrayList empty = new IntArrayList();
+    private final IntArrayList foundEmpty = new IntArrayList();
 
-    private final IntArrayList takers = new IntArrayList();
+    private final IntArrayList unknownDequeues = new IntArrayList();
 
     /** The rank after which a drain of unknown outcome may have taken any message. */
-    private int drained = Operation.NEVER;
+    private int unknownDrainAt = Operation.NEVER;
 
     /** The enqueues in acknowledgement order, those of unknown outcome last, with the value and delivery of each. */
     private final int[] enqueues;
@@ -52,7 +52,7 @@ final class QueueFates {
     final IntArrayList lost = new IntArrayList();
     final IntArrayList perhapsTaken = new IntArrayList();
     final IntArrayList perhapsDrained = new IntArrayList();
-    final IntArrayList left = new IntArrayList();
+    final IntArrayList stillQueued = new IntArrayList();
     final IntArrayList recovered = new IntArrayList();
 
     /** These two lists hold deliveries, while those above hold enqueues. */
@@ -62,19 +62,19 @@ final class QueueFates {
 
     int acknowledged;
 
-    private QueueFates(Operations operations, boolean keepsUntilTold) {
-        this.keepsUntilTold = keepsUntilTold;
+    private QueueFates(Operations operations, boolean keepsUntilAck) {
+        this.keepsUntilAck = keepsUntilAck;
         this.operations = operations;
         this.deliveries = new Deliveries(operations);
         for (int op = 0; op < operations.size(); op++) {
-            sort(op);
+            classify(op);
         }
         this.enqueues = byAcknowledgement();
         this.valueOf = new int[enqueues.length];
         Arrays.setAll(valueOf, i -> numbers.find(message(enqueues[i])));
         this.matched = deliveries.match(enqueues, valueOf, numbers.size());
-        settleEnqueues();
-        settleDeliveries();
+        classifyEnqueues();
+        classifyDeliveries();
     }
 
     /**
@@ -82,11 +82,11 @@ final class QueueFates {
      *
      * @throws MalformedOperation if an operation is not a queue operation
      */
-    static QueueFates of(History history, boolean keepsUntilTold) {
-        return new QueueFates(history.columns(), keepsUntilTold);
+    static QueueFates of(History history, boolean keepsUntilAck) {
+        return new QueueFates(history.columns(), keepsUntilAck);
     }
 
-    private void sort(int op) {
+    private void classify(int op) {
         boolean ok = operations.ok()[op];
         switch (operations.functionTable().get(operations.functions()[op])) {
             case "enqueue" -> {
@@ -95,46 +95,46 @@ final class QueueFates {
                             + ": expected a message other than nil, because nil means that the queue is empty");
                 }
                 numbers.add(message(op));
-                asked.add(op);
+                enqueueOps.add(op);
             }
             case "dequeue" -> {
-                Object message = ok ? answer(op) : null;
+                Object message = ok ? result(op) : null;
                 if (message != null) {
                     deliveries.add(op, numbers.add(message), 0);
                 } else {
-                    (ok ? empty : takers).add(op);
+                    (ok ? foundEmpty : unknownDequeues).add(op);
                 }
             }
             case "drain" -> {
-                if (ok && answer(op) != null) {
-                    drained(op, answer(op));
+                if (ok && result(op) != null) {
+                    addDrain(op, result(op));
                 } else {
-                    drained = Math.min(drained, operations.invoked()[op]);
+                    unknownDrainAt = Math.min(unknownDrainAt, operations.invoked()[op]);
                 }
             }
             default -> throw new MalformedOperation(operations.operation(op) + ": expected enqueue, dequeue or drain");
         }
     }
 
-    private void drained(int op, @Nullable Object answer) {
-        if (!(answer instanceof Collection<?> messages)) {
+    private void addDrain(int op, @Nullable Object result) {
+        if (!(result instanceof Collection<?> messages)) {
             throw new MalformedOperation(operations.operation(op) + ": expected a list of messages");
         }
-        int place = 0;
+        int position = 0;
         for (Object message : messages) {
-            deliveries.add(op, numbers.add(message), place);
-            place += messages instanceof List<?> ? 1 : 0; // a set has no order
+            deliveries.add(op, numbers.add(message), position);
+            position += messages instanceof List<?> ? 1 : 0; // a set has no order
         }
-        empty.add(op);
+        foundEmpty.add(op);
     }
 
-    private @Nullable Object answer(int op) {
+    private @Nullable Object result(int op) {
         return operations.valueTable().get(operations.results()[op]);
     }
 
     /** Whether messages may have been delivered without the history recording it. */
     boolean hasHiddenDeliveries() {
-        return !takers.isEmpty() || drained != Operation.NEVER;
+        return !unknownDequeues.isEmpty() || unknownDrainAt != Operation.NEVER;
     }
 
     @Nullable
@@ -143,14 +143,14 @@ final class QueueFates {
     }
 
     private int[] byAcknowledgement() {
-        long[] keys = new long[asked.size()];
-        Arrays.setAll(keys, i -> (long) operations.completed()[asked.getInt(i)] << 32 | asked.getInt(i));
+        long[] keys = new long[enqueueOps.size()];
+        Arrays.setAll(keys, i -> (long) operations.completed()[enqueueOps.getInt(i)] << 32 | enqueueOps.getInt(i));
         Arrays.sort(keys);
         return Arrays.stream(keys).mapToInt(key -> (int) key).toArray();
     }
 
-    private void settleEnqueues() {
-        int[] emptyAfter = firstToEnd();
+    private void classifyEnqueues() {
+        int[] emptyAfter = firstCompleted();
         int next = 0;
         int taken = 0;
         int before = 0;
@@ -166,20 +166,20 @@ final class QueueFates {
             if (matched[i] != NONE) {
                 continue;
             }
-            while (next < empty.size() && operations.invoked()[empty.getInt(next)] < end) {
+            while (next < foundEmpty.size() && operations.invoked()[foundEmpty.getInt(next)] < end) {
                 next++;
             }
-            if (next == empty.size()) {
-                left.add(enqueues[i]);
+            if (next == foundEmpty.size()) {
+                stillQueued.add(enqueues[i]);
                 continue;
             }
-            int gone = operations.completed()[emptyAfter[next]];
-            while (before < takers.size() && operations.invoked()[takers.getInt(before)] < gone) {
+            int goneAt = operations.completed()[emptyAfter[next]];
+            while (before < unknownDequeues.size() && operations.invoked()[unknownDequeues.getInt(before)] < goneAt) {
                 before++;
             }
-            if (keepsUntilTold) {
+            if (keepsUntilAck) {
                 lost.add(enqueues[i]);
-            } else if (drained < gone) {
+            } else if (unknownDrainAt < goneAt) {
                 perhapsDrained.add(enqueues[i]);
             } else if (taken < before) {
                 taken++;
@@ -191,8 +191,8 @@ final class QueueFates {
     }
 
     /** For each suffix of the operations that found the queue empty, the one that completed first. */
-    private int[] firstToEnd() {
-        int[] first = empty.toIntArray();
+    private int[] firstCompleted() {
+        int[] first = foundEmpty.toIntArray();
         for (int i = first.length - 2; i >= 0; i--) {
             if (operations.completed()[first[i + 1]] < operations.completed()[first[i]]) {
                 first[i] = first[i + 1];
@@ -204,7 +204,7 @@ final class QueueFates {
     /** The first operation to find the queue empty, among those invoked after this enqueue was acknowledged. */
     int emptyAfter(int enqueue) {
         int first = NONE;
-        for (int op : empty) {
+        for (int op : foundEmpty) {
             boolean later = operations.invoked()[op] > operations.completed()[enqueue];
             if (later
                     && (first == NONE || operations.completed()[op] < operations.completed()[first])) {
@@ -214,14 +214,14 @@ final class QueueFates {
         return first;
     }
 
-    private void settleDeliveries() {
-        int[] askedAt = new int[numbers.size()];
-        Arrays.fill(askedAt, Operation.NEVER);
+    private void classifyDeliveries() {
+        int[] invokedAt = new int[numbers.size()];
+        Arrays.fill(invokedAt, Operation.NEVER);
         for (int i = 0; i < enqueues.length; i++) {
-            askedAt[valueOf[i]] = Math.min(askedAt[valueOf[i]], operations.invoked()[enqueues[i]]);
+            invokedAt[valueOf[i]] = Math.min(invokedAt[valueOf[i]], operations.invoked()[enqueues[i]]);
         }
         for (int delivery : deliveries.unmatched()) {
-            boolean known = askedAt[deliveries.value(delivery)] < deliveries.completed(delivery);
+            boolean known = invokedAt[deliveries.value(delivery)] < deliveries.completed(delivery);
             (known ? duplicated : unexpected).add(delivery);
         }
     }
@@ -242,14 +242,14 @@ final class QueueFates {
     }
 
     /** Formats the messages of the enqueues as ranges. */
-    String shown(IntList of) {
+    String format(IntList of) {
         List<@Nullable Object> messages = new ArrayList<>();
         of.forEach(enqueue -> messages.add(message(enqueue)));
         return Ranges.of(messages);
     }
 
     /** Formats the messages of the deliveries as ranges. */
-    String shownDeliveries(IntList of) {
+    String formatDeliveries(IntList of) {
         List<@Nullable Object> messages = new ArrayList<>();
         of.forEach(delivery -> messages.add(delivered(delivery)));
         return Ranges.of(messages);

@@ -124,11 +124,11 @@ public final class ReplicaChecker implements Checker {
     }
 
     /** An answer in a few words. A collection is described by how it differs from the usual one. */
-    private static Citation result(Answer answer, Answer usual) {
-        List<@Nullable Object> lacking = without(usual.value, answer.value);
-        List<@Nullable Object> extra = without(answer.value, usual.value);
-        boolean odd = !Objects.equals(answer.value, usual.value);
-        String difference = (lacking.isEmpty() ? "" : ", without " + Ranges.of(lacking))
+    private static Citation result(Answer answer, Answer common) {
+        List<@Nullable Object> missing = without(common.value, answer.value);
+        List<@Nullable Object> extra = without(answer.value, common.value);
+        boolean odd = !Objects.equals(answer.value, common.value);
+        String difference = (missing.isEmpty() ? "" : ", without " + Ranges.of(missing))
                 + (extra.isEmpty() ? "" : ", with " + Ranges.of(extra));
         String text = answer.value instanceof Collection<?> all
                 ? Words.count(all.size(), "element", "elements")
@@ -141,20 +141,20 @@ public final class ReplicaChecker implements Checker {
         return Words.who(answer.read) + Words.at(" at ", answer.read.invokedAt());
     }
 
-    private static String describe(Answer odd, Answer usual) {
+    private static String describe(Answer odd, Answer common) {
         String one = SetGaps.reader(odd.read);
-        String other = one.equals(SetGaps.reader(usual.read)) ? "another read of " + one : SetGaps.reader(usual.read);
-        if (odd.value instanceof Collection<?> || usual.value instanceof Collection<?>) {
-            List<@Nullable Object> lacking = without(usual.value, odd.value);
-            List<@Nullable Object> extra = without(odd.value, usual.value);
-            if (!lacking.isEmpty()) {
-                return one + " lacks " + elements(lacking) + " that " + other + " has";
+        String other = one.equals(SetGaps.reader(common.read)) ? "another read of " + one : SetGaps.reader(common.read);
+        if (odd.value instanceof Collection<?> || common.value instanceof Collection<?>) {
+            List<@Nullable Object> missing = without(common.value, odd.value);
+            List<@Nullable Object> extra = without(odd.value, common.value);
+            if (!missing.isEmpty()) {
+                return one + " lacks " + elements(missing) + " that " + other + " has";
             }
             if (!extra.isEmpty()) {
                 return one + " has " + elements(extra) + " that " + other + " lacks";
             }
         }
-        return one + " returns " + shortened(odd.value) + " and " + other + " returns " + shortened(usual.value);
+        return one + " returns " + shortened(odd.value) + " and " + other + " returns " + shortened(common.value);
     }
 
     private static List<@Nullable Object> without(@Nullable Object all, @Nullable Object some) {

@@ -24,7 +24,7 @@ final class Reverses {
     private int reads;
     private int firstEnd = Operation.NEVER;
     private int lastBegin = NONE;
-    private @Nullable String doubt;
+    private @Nullable String whyUnknown;
 
     /** The operation numbers of a read, the write that it saw, and the earlier write that it missed. */
     record Reverse(int read, int seen, int missed) {}
@@ -53,8 +53,8 @@ final class Reverses {
 
     /** An answer that no write explains; null when there is none. */
     @Nullable
-    String doubt() {
-        return doubt;
+    String whyUnknown() {
+        return whyUnknown;
     }
 
     private void wrote(int op) {
@@ -73,7 +73,7 @@ final class Reverses {
         return known == NONE || operations.completed()[op] < operations.completed()[known] ? op : known;
     }
 
-    private void judge(int read, int seen, int missed) {
+    private void checkRead(int read, int seen, int missed) {
         if (seen != NONE
                 && missed != NONE
                 && operations.completed()[missed] < operations.invoked()[seen]) {
@@ -89,7 +89,7 @@ final class Reverses {
             }
         }
         reverses.reads = keys.reads();
-        reverses.doubt = keys.doubt();
+        reverses.whyUnknown = keys.whyUnknown();
         for (int read = 0; read < keys.reads(); read++) {
             int seen = NONE;
             int missed = NONE;
@@ -101,7 +101,7 @@ final class Reverses {
                     missed = reverses.earlier(missed, writer);
                 }
             }
-            reverses.judge(keys.operation(read), seen, missed);
+            reverses.checkRead(keys.operation(read), seen, missed);
         }
         return reverses;
     }
@@ -114,7 +114,7 @@ final class Reverses {
     static Reverses ofElements(Operations operations) {
         Reverses reverses = new Reverses(operations);
         ElementNumbers numbers = new ElementNumbers();
-        IntArrayList asked = new IntArrayList();
+        IntArrayList keys = new IntArrayList();
         IntArrayList acknowledged = new IntArrayList();
         IntArrayList answered = new IntArrayList();
         for (int op = 0; op < operations.size(); op++) {
@@ -122,8 +122,8 @@ final class Reverses {
                 case "write", "add", "insert" -> {
                     int element =
                             numbers.add(operations.valueTable().get(operations.arguments()[op]));
-                    if (element == asked.size()) {
-                        asked.add(op);
+                    if (element == keys.size()) {
+                        keys.add(op);
                         acknowledged.add(op);
                     }
                     acknowledged.set(element, reverses.earlier(acknowledged.getInt(element), op));
@@ -138,17 +138,18 @@ final class Reverses {
             }
         }
         reverses.reads = answered.size();
-        reverses.judge(numbers, asked, acknowledged, answered);
+        reverses.checkRead(numbers, keys, acknowledged, answered);
         return reverses;
     }
 
     /**
      * Checks each successful read.
      *
-     * @param asked by element: its first invoked write
+     * @param keys by element: its first invoked write
      * @param acknowledged by element: its first acknowledged write
      */
-    private void judge(ElementNumbers numbers, IntArrayList asked, IntArrayList acknowledged, IntArrayList answered) {
+    private void checkRead(
+            ElementNumbers numbers, IntArrayList keys, IntArrayList acknowledged, IntArrayList answered) {
         long[] byEnd = new long[numbers.size()];
         Arrays.setAll(byEnd, element -> (long) operations.completed()[acknowledged.getInt(element)] << 32 | element);
         Arrays.sort(byEnd);
@@ -159,22 +160,22 @@ final class Reverses {
             for (Object value : answers.of(read)) {
                 int element = numbers.find(value);
                 if (element == NONE
-                        || operations.invoked()[asked.getInt(element)]
+                        || operations.invoked()[keys.getInt(element)]
                                 > operations.completed()[read]) {
-                    doubt = doubt != null
-                            ? doubt
+                    whyUnknown = whyUnknown != null
+                            ? whyUnknown
                             : operations.operation(read) + ": expected only values that were written, not "
                                     + Edn.print(value);
                     continue;
                 }
                 inRead[element] = read;
-                seen = later(seen, asked.getInt(element));
+                seen = later(seen, keys.getInt(element));
             }
             int next = 0; // The loop takes at most one step per element of the read.
             while (next < byEnd.length && inRead[(int) byEnd[next]] == read) {
                 next++;
             }
-            judge(read, seen, next == byEnd.length ? NONE : acknowledged.getInt((int) byEnd[next]));
+            checkRead(read, seen, next == byEnd.length ? NONE : acknowledged.getInt((int) byEnd[next]));
         }
     }
 }

@@ -42,7 +42,7 @@ public final class SetChecker implements Checker, TellsLosses {
 
     /** The first invocation and the first acknowledgement among the adds of an element. */
     private static final class Adds {
-        int askedRank = Integer.MAX_VALUE;
+        int invokedRank = Integer.MAX_VALUE;
 
         @Nullable
         Operation acknowledged;
@@ -125,7 +125,7 @@ public final class SetChecker implements Checker, TellsLosses {
     @Override
     public Finding find(History history) {
         try {
-            return judge(history);
+            return decide(history);
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
@@ -147,7 +147,7 @@ public final class SetChecker implements Checker, TellsLosses {
         }
     }
 
-    private Finding judge(History history) {
+    private Finding decide(History history) {
         Contents contents = Contents.of(history.judged(), rule);
         List<SetWitness.Unexpected> unexpected = unexpected(contents.reads, contents.adds);
         Map<String, Object> details = new LinkedHashMap<>();
@@ -254,7 +254,7 @@ public final class SetChecker implements Checker, TellsLosses {
                     .max()
                     .orElse(-1);
             Contents contents = new Contents(adds, reads, lastAcknowledged, rule);
-            contents.sort();
+            contents.classify();
             return contents;
         }
 
@@ -262,7 +262,7 @@ public final class SetChecker implements Checker, TellsLosses {
             return new SetGaps(partial, finals);
         }
 
-        private void sort() {
+        private void classify() {
             Map<@Nullable Object, Integer> seen = readers(finals);
             for (Map.Entry<@Nullable Object, Adds> entry : adds.entrySet()) {
                 Operation add = entry.getValue().acknowledged;
@@ -304,7 +304,7 @@ public final class SetChecker implements Checker, TellsLosses {
                 throw new MalformedOperation(operation + ": expected add or read");
             }
             Adds add = adds.computeIfAbsent(operation.argument(), element -> new Adds());
-            add.askedRank = Math.min(add.askedRank, operation.invokedRank());
+            add.invokedRank = Math.min(add.invokedRank, operation.invokedRank());
             if (operation.isOk()
                     && (add.acknowledged == null || operation.completedRank() < add.acknowledged.completedRank())) {
                 add.acknowledged = operation;
@@ -316,13 +316,13 @@ public final class SetChecker implements Checker, TellsLosses {
     /** Returns the unexpected elements, each with the first read to return it. */
     private static List<SetWitness.Unexpected> unexpected(List<Operation> reads, Map<@Nullable Object, Adds> adds) {
         List<SetWitness.Unexpected> unexpected = new ArrayList<>();
-        Set<@Nullable Object> told = new HashSet<>();
+        Set<@Nullable Object> reported = new HashSet<>();
         List<Operation> byEnd = new ArrayList<>(reads);
         byEnd.sort(java.util.Comparator.comparingInt(Operation::completedRank));
         for (Operation read : byEnd) {
             for (Object element : elements(read)) {
                 Adds add = adds.get(element);
-                if ((add == null || add.askedRank > read.completedRank()) && told.add(element)) {
+                if ((add == null || add.invokedRank > read.completedRank()) && reported.add(element)) {
                     unexpected.add(new SetWitness.Unexpected(element, read));
                 }
             }

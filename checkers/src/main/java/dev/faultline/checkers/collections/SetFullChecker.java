@@ -50,7 +50,7 @@ import java.util.Optional;
  * verdict depends on chance in this case.
  */
 public final class SetFullChecker implements Checker, TellsLosses {
-    private static final int SLOWEST_TOLD = 8;
+    private static final int SLOWEST_MAX = 8;
 
     private final boolean fresh;
     private final boolean every;
@@ -206,7 +206,7 @@ public final class SetFullChecker implements Checker, TellsLosses {
                     .intStream()
                     .boxed()
                     .sorted((a, b) -> Long.compare(set.missingNanos(b), set.missingNanos(a)))
-                    .limit(SLOWEST_TOLD)
+                    .limit(SLOWEST_MAX)
                     .map(element -> SetFullWitness.staleness(set, element))
                     .toList();
             if (!slowest.isEmpty()) {
@@ -231,16 +231,18 @@ public final class SetFullChecker implements Checker, TellsLosses {
             return of(Fate.STABLE).isEmpty() && of(Fate.STALE).isEmpty()
                     ? Unknown.Kind.NOTHING_TESTED.because(
                             "no read returned an element, and no read began after an add was acknowledged")
-                    : finals.doubt().map(Unknown.Kind.NO_FINAL_READ::because).orElseGet(Verdict::valid);
+                    : finals.whyUnknown()
+                            .map(Unknown.Kind.NO_FINAL_READ::because)
+                            .orElseGet(Verdict::valid);
         }
 
         Optional<Losses> losses() {
-            List<Operation> told = new ArrayList<>();
+            List<Operation> cited = new ArrayList<>();
             List<Operation> lost = new ArrayList<>();
             for (Fate fate : List.of(Fate.LOST, Fate.STALE, Fate.STABLE)) {
                 for (int element : of(fate)) {
                     if (set.isAcknowledged(element)) {
-                        told.add(set.add(element));
+                        cited.add(set.add(element));
                         if (fate == Fate.LOST) {
                             lost.add(set.add(element));
                         }
@@ -250,13 +252,13 @@ public final class SetFullChecker implements Checker, TellsLosses {
             IntSet absent = new IntOpenHashSet(finals.absent());
             for (int element : finals.missing().elements()) {
                 if (set.isAcknowledged(element)) {
-                    told.add(set.add(element));
+                    cited.add(set.add(element));
                     if (absent.contains(element)) {
                         lost.add(set.add(element));
                     }
                 }
             }
-            return told.isEmpty() ? Optional.empty() : Optional.of(new Losses(told, lost));
+            return cited.isEmpty() ? Optional.empty() : Optional.of(new Losses(cited, lost));
         }
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains the lost, missing, duplicated, unexpected and stale elements of a set, in that order. */
 final class SetFullWitness implements Witness, Evidence.Source {
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     /** The maximum number of reads to cite as lacking a lost element. */
     private static final int MISSED_MAX = 4;
@@ -78,36 +78,36 @@ final class SetFullWitness implements Witness, Evidence.Source {
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         if (!lost.isEmpty()) {
-            story.addAll(loss(lost.getInt(0)));
+            lines.addAll(loss(lost.getInt(0)));
         }
         if (lost.size() > 1) {
             int last = lost.getInt(lost.size() - 1);
-            story.add("the last lost element: " + known(set, last));
+            lines.add("the last lost element: " + known(set, last));
             List<Operation> adds = lost.intStream().mapToObj(set::add).toList();
             if (Words.areOnSeveralNodes(
                     Stream.concat(adds.stream(), set.latestFirst().mapToObj(set::outline)))) {
-                story.add("they had been added on " + Words.byNode(adds));
+                lines.add("they had been added on " + Words.byNode(adds));
             }
         }
-        missing.elements().intStream().limit(TOLD_MAX).forEach(element -> story.add(absence(element)));
-        duplicated.intStream().limit(TOLD_MAX).forEach(element -> {
+        missing.elements().intStream().limit(SHOWN_MAX).forEach(element -> lines.add(absence(element)));
+        duplicated.intStream().limit(SHOWN_MAX).forEach(element -> {
             Operation read = set.operation(set.twiceBy(element));
-            story.add(Words.who(read) + " found " + Edn.print(set.element(element)) + " in "
+            lines.add(Words.who(read) + " found " + Edn.print(set.element(element)) + " in "
                     + Words.count(times(read, set.element(element))) + " places of one read"
                     + Words.at(" at ", read.completedAt()));
         });
         if (!duplicated.isEmpty() && lost.isEmpty() && set.unexpected().isEmpty()) {
-            story.add(Duplicates.ADVICE);
+            lines.add(Duplicates.ADVICE);
         }
-        set.unexpected().entrySet().stream().limit(TOLD_MAX).forEach(unexpected -> {
+        set.unexpected().entrySet().stream().limit(SHOWN_MAX).forEach(unexpected -> {
             Operation read = set.operation(unexpected.getValue());
-            story.add(
+            lines.add(
                     Words.who(read) + " read " + Edn.print(unexpected.getKey()) + Words.at(" at ", read.completedAt()));
         });
-        stale.intStream().limit(TOLD_MAX).forEach(element -> story.add(staleness(set, element)));
-        return story;
+        stale.intStream().limit(SHOWN_MAX).forEach(element -> lines.add(staleness(set, element)));
+        return lines;
     }
 
     /** The last evidence of a lost element: the last read that contained it, or else its acknowledged add. */

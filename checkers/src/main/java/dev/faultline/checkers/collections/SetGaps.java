@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * process if the node was not recorded.
  */
 final class SetGaps {
-    private static final int TOLD_MAX = 5;
+    private static final int SHOWN_MAX = 5;
 
     /** The readers whose gaps are listed. Each list can be as long as the history, so further readers are only counted. */
     private static final int LISTED_MAX = 50;
@@ -118,17 +118,17 @@ final class SetGaps {
 
     /** {@code n3 lacks 2 acknowledged elements (5..6) that other final reads have}. */
     String summary() {
-        return told().stream()
+        return shown().stream()
                         .map(gap -> (gap.absent.isEmpty() ? "a final read of " : "") + gap.reader + " lacks "
                                 + Words.count(gap.missing.size(), "acknowledged element", "acknowledged elements")
                                 + " (" + gap.elements() + ")")
                         .collect(Collectors.joining(", "))
                 + " that other final reads have"
-                + (lackingReaders > TOLD_MAX ? ", and so do " + (lackingReaders - TOLD_MAX) + " more" : "");
+                + (lackingReaders > SHOWN_MAX ? ", and so do " + (lackingReaders - SHOWN_MAX) + " more" : "");
     }
 
-    private List<Gap> told() {
-        return gaps.subList(0, Math.min(TOLD_MAX, gaps.size()));
+    private List<Gap> shown() {
+        return gaps.subList(0, Math.min(SHOWN_MAX, gaps.size()));
     }
 
     /**
@@ -137,11 +137,11 @@ final class SetGaps {
      * @param worse the lost and unexpected elements, which are reported first; it may be empty
      */
     Witness witness(SetWitness worse) {
-        List<String> story = new ArrayList<>(worse.story());
+        List<String> lines = new ArrayList<>(worse.story());
         Map<Integer, Cited> cited = new LinkedHashMap<>();
         List<Cited> all = new ArrayList<>(worse.cited());
-        for (Gap gap : told()) {
-            tell(gap, story, all);
+        for (Gap gap : shown()) {
+            explain(gap, lines, all);
         }
         gaps.forEach(gap ->
                 gap.absent.forEach(add -> all.add(Cited.lost(add, "acknowledged, but missing on " + gap.reader))));
@@ -162,7 +162,7 @@ final class SetGaps {
                 .forEach(gap -> evidence.add(divergence(gap.first())));
         return new DescribedWitness(
                 (before.isEmpty() ? "" : before + "; ") + summary(),
-                story,
+                lines,
                 List.copyOf(cited.values()),
                 data,
                 evidence);
@@ -184,18 +184,18 @@ final class SetGaps {
         return (cited.culprit() ? 2 : 0) + (cited.wrong() ? 1 : 0);
     }
 
-    private void tell(Gap gap, List<String> story, List<Cited> cited) {
+    private void explain(Gap gap, List<String> lines, List<Cited> cited) {
         Operation add = gap.first();
         String element = Edn.print(add.argument());
         Operation lacking = gap.lacking();
         boolean stays = !gap.absent.isEmpty();
         Operation having = (stays ? finals : gap.reads)
                 .stream().filter(read -> holds(read, add)).findFirst().orElseThrow();
-        story.add(Words.who(add) + " added " + element + Words.at(", acknowledged at ", add.completedAt()));
-        story.add("the final read of " + Words.who(lacking) + Words.at(", begun at ", lacking.invokedAt())
+        lines.add(Words.who(add) + " added " + element + Words.at(", acknowledged at ", add.completedAt()));
+        lines.add("the final read of " + Words.who(lacking) + Words.at(", begun at ", lacking.invokedAt())
                 + (lacking.invokedAt() < 0 ? "" : ",") + " lacks it; that of " + Words.who(having)
                 + Words.at(", begun at ", having.invokedAt()) + (having.invokedAt() < 0 ? "" : ",") + " has it");
-        story.add(
+        lines.add(
                 stays
                         ? Words.count(gap.absent.size(), "such element is", "such elements are") + " missing from "
                                 + Words.all(gap.reads.size(), "final read", "final reads") + " of " + gap.reader

@@ -44,7 +44,7 @@ final class SetTimelines {
     private final Operations operations;
     private final Answers answers;
     private final ElementNumbers numbers = new ElementNumbers();
-    private final IntArrayList askedBy = new IntArrayList();
+    private final IntArrayList addedBy = new IntArrayList();
     private final IntArrayList acknowledgedBy = new IntArrayList();
 
     /** The successful reads, latest invocation first. */
@@ -69,14 +69,14 @@ final class SetTimelines {
     private SetTimelines(Operations operations) {
         this.operations = operations;
         this.answers = new Answers(operations);
-        this.reads = sort();
+        this.reads = classify();
         this.firstSeen = filled(numbers.size());
         this.lastSeen = filled(numbers.size());
         this.twice = filled(numbers.size());
         this.run = new int[numbers.size()];
         int[] inRead = filled(numbers.size());
         for (int read = 0; read < reads.length; read++) {
-            look(read, inRead);
+            scan(read, inRead);
         }
     }
 
@@ -96,7 +96,7 @@ final class SetTimelines {
     }
 
     /** Indexes the adds, and returns the successful reads, latest invocation first. */
-    private int[] sort() {
+    private int[] classify() {
         IntArrayList answered = new IntArrayList();
         for (int op = 0; op < operations.size(); op++) {
             switch (operations.functionTable().get(operations.functions()[op])) {
@@ -116,8 +116,8 @@ final class SetTimelines {
 
     private void added(int op) {
         int element = numbers.add(operations.valueTable().get(operations.arguments()[op]));
-        if (element == askedBy.size()) {
-            askedBy.add(op);
+        if (element == addedBy.size()) {
+            addedBy.add(op);
             acknowledgedBy.add(NONE);
         }
         int before = acknowledgedBy.getInt(element);
@@ -132,12 +132,12 @@ final class SetTimelines {
      * @param read its index in {@link #reads}
      * @param inRead by element: the index of the most recently scanned read that contained it
      */
-    private void look(int read, int[] inRead) {
+    private void scan(int read, int[] inRead) {
         int op = reads[read];
         int end = completed(op);
         for (Object value : answers.of(op)) {
             int element = numbers.find(value);
-            if (element == NONE || operations.invoked()[askedBy.getInt(element)] > end) {
+            if (element == NONE || operations.invoked()[addedBy.getInt(element)] > end) {
                 unexpected.merge(value, op, (a, b) -> completed(a) < completed(b) ? a : b);
                 continue;
             }
@@ -231,7 +231,7 @@ final class SetTimelines {
 
     /** The first acknowledged add of the element, or else the first invoked one. */
     Operation add(int element) {
-        return operation(isAcknowledged(element) ? acknowledgedBy.getInt(element) : askedBy.getInt(element));
+        return operation(isAcknowledged(element) ? acknowledgedBy.getInt(element) : addedBy.getInt(element));
     }
 
     /** The add or read whose completion first showed that the element was present; negative if there is none. */

@@ -60,19 +60,19 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         if (!lost.isEmpty()) {
             if (lost.size() == 1) {
-                story.add(told(lost.get(0)));
+                lines.add(describe(lost.get(0)));
             } else {
-                story.add(told(lost.get(0)) + " (the first lost element); " + told(lost.get(lost.size() - 1))
+                lines.add(describe(lost.get(0)) + " (the first lost element); " + describe(lost.get(lost.size() - 1))
                         + " (the last lost element)");
                 if (Words.areOnSeveralNodes(Stream.concat(lost.stream(), finals.stream()))) {
-                    story.add("the lost elements had been acknowledged by " + Words.byNode(lost));
+                    lines.add("the lost elements had been acknowledged by " + Words.byNode(lost));
                 }
             }
             Operation first = finals.get(0);
-            story.add(Words.all(finals.size(), "final read", "final reads")
+            lines.add(Words.all(finals.size(), "final read", "final reads")
                     + (finals.size() == 1 ? " lacks " : " lack ")
                     + (lost.size() == 1 ? "the lost element" : "the lost elements")
                     + (finals.size() == 1 ? ": that read was by " : ": the first of these reads was by ")
@@ -80,13 +80,13 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
                     + Words.count(size(first), "element", "elements"));
         }
         for (Unexpected u : unexpected.subList(0, Math.min(3, unexpected.size()))) {
-            story.add(Words.who(u.read()) + " read " + Edn.print(u.element())
+            lines.add(Words.who(u.read()) + " read " + Edn.print(u.element())
                     + Words.at(" at ", u.read().completedAt()));
         }
-        return story;
+        return lines;
     }
 
-    private static String told(Operation add) {
+    private static String describe(Operation add) {
         return Words.who(add) + " added " + Edn.print(add.argument())
                 + Words.at(", acknowledged at ", add.completedAt());
     }

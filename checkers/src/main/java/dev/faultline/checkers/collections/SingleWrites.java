@@ -36,7 +36,7 @@ final class SingleWrites {
     /** The distinct, sorted keys of each read, encoded as {@code 2 * key}, plus 1 if the read saw the write. */
     private final IntArrayList found = new IntArrayList();
 
-    private @Nullable String doubt;
+    private @Nullable String whyUnknown;
 
     /** A step of a transaction. */
     private record Step(
@@ -136,8 +136,8 @@ final class SingleWrites {
                 answers.add(2 * key);
             } else if (isWritten(op, key, step.value())) {
                 answers.add(2 * key + 1);
-            } else if (doubt == null) {
-                doubt = operations.operation(op) + ": expected nil or a value that was written, not "
+            } else if (whyUnknown == null) {
+                whyUnknown = operations.operation(op) + ": expected nil or a value that was written, not "
                         + Edn.print(step.value());
             }
         }
@@ -168,8 +168,8 @@ final class SingleWrites {
 
     /** An answer that no write explains, which is left out; null when there is none. */
     @Nullable
-    String doubt() {
-        return doubt;
+    String whyUnknown() {
+        return whyUnknown;
     }
 
     int keys() {

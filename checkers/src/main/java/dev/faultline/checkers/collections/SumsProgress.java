@@ -70,7 +70,7 @@ final class SumsProgress {
     }
 
     /** Finds the first result with a lower offset than one that completed before it began. */
-    Optional<Witness> setback() {
+    Optional<Witness> regression() {
         List<Answer> byEnd = answers.stream()
                 .sorted(Comparator.comparingInt(answer -> answer.read.completedRank()))
                 .toList();

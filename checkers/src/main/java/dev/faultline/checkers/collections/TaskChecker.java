@@ -76,7 +76,7 @@ public final class TaskChecker implements Checker, TellsLosses {
 
     /** The first invocation and acknowledgement of a task's submissions, and what the lists showed of it. */
     private static final class Known {
-        int askedRank = Integer.MAX_VALUE;
+        int invokedRank = Integer.MAX_VALUE;
 
         @Nullable
         Operation acknowledged;
@@ -119,7 +119,7 @@ public final class TaskChecker implements Checker, TellsLosses {
 
         private void submitted(Operation submission) {
             Known task = tasks.computeIfAbsent(submission.argument(), id -> new Known());
-            task.askedRank = Math.min(task.askedRank, submission.invokedRank());
+            task.invokedRank = Math.min(task.invokedRank, submission.invokedRank());
             Operation before = task.acknowledged;
             if (submission.isOk() && (before == null || submission.completedRank() < before.completedRank())) {
                 task.acknowledged = submission;
@@ -133,7 +133,7 @@ public final class TaskChecker implements Checker, TellsLosses {
                     throw new MalformedOperation(list + ": expected tasks as [id state effects node]");
                 }
                 Known task = tasks.computeIfAbsent(row.get(0), id -> new Known());
-                if (task.askedRank > list.completedRank()) {
+                if (task.invokedRank > list.completedRank()) {
                     breach(Kind.UNASKED, row.get(0), task, list);
                 } else if (listedEffects.merge(row.get(0), effects, Long::sum) > 1) {
                     breach(Kind.MORE_THAN_ONCE, row.get(0), task, list);

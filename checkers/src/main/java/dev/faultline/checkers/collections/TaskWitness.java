@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param finals the final lists
  */
 public record TaskWitness(int acknowledged, List<Breach> breaches, List<Operation> finals) implements Witness {
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     /** The kinds of violation for a task. */
     public enum Kind {
@@ -86,12 +86,12 @@ public record TaskWitness(int acknowledged, List<Breach> breaches, List<Operatio
     @Override
     public List<String> story() {
         return Arrays.stream(Kind.values())
-                .flatMap(kind -> breaches.stream().filter(b -> b.kind == kind).limit(TOLD_MAX))
-                .map(this::told)
+                .flatMap(kind -> breaches.stream().filter(b -> b.kind == kind).limit(SHOWN_MAX))
+                .map(this::describe)
                 .toList();
     }
 
-    private String told(Breach breach) {
+    private String describe(Breach breach) {
         Operation operation = breach.operation;
         String who = Words.who(operation);
         String at = Words.at(" at ", operation.completedAt());

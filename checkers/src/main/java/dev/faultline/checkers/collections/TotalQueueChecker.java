@@ -36,21 +36,21 @@ import java.util.Optional;
 public final class TotalQueueChecker implements Checker, TellsLosses {
     private final boolean redelivers;
     private final boolean inOrder;
-    private final boolean keepsUntilTold;
+    private final boolean keepsUntilAck;
 
     public TotalQueueChecker() {
         this(false, false, false);
     }
 
-    private TotalQueueChecker(boolean redelivers, boolean inOrder, boolean keepsUntilTold) {
+    private TotalQueueChecker(boolean redelivers, boolean inOrder, boolean keepsUntilAck) {
         this.redelivers = redelivers;
         this.inOrder = inOrder;
-        this.keepsUntilTold = keepsUntilTold;
+        this.keepsUntilAck = keepsUntilAck;
     }
 
     /** Returns a checker for at-least-once delivery, which allows duplicates. */
     public TotalQueueChecker redelivers() {
-        return new TotalQueueChecker(true, inOrder, keepsUntilTold);
+        return new TotalQueueChecker(true, inOrder, keepsUntilAck);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
 
     /** Returns a checker that also forbids a message to overtake one that was acknowledged before it was sent. */
     public TotalQueueChecker inOrder() {
-        return new TotalQueueChecker(redelivers, true, keepsUntilTold);
+        return new TotalQueueChecker(redelivers, true, keepsUntilAck);
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
     public String claim() {
         return "every acknowledged message was dequeued " + (redelivers ? "at least once" : "once")
                 + (inOrder ? " and in order" : "")
-                + (keepsUntilTold ? "" : ", as far as the outcome of dequeues is known");
+                + (keepsUntilAck ? "" : ", as far as the outcome of dequeues is known");
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
     @Override
     public Finding find(History history) {
         try {
-            return judge(QueueFates.of(history, keepsUntilTold));
+            return decide(QueueFates.of(history, keepsUntilAck));
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
@@ -96,8 +96,9 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
     @Override
     public Optional<Losses> losses(History history) {
         try {
-            QueueFates queue = QueueFates.of(history, keepsUntilTold);
-            boolean known = queue.left.isEmpty() && queue.perhapsTaken.isEmpty() && queue.perhapsDrained.isEmpty();
+            QueueFates queue = QueueFates.of(history, keepsUntilAck);
+            boolean known =
+                    queue.stillQueued.isEmpty() && queue.perhapsTaken.isEmpty() && queue.perhapsDrained.isEmpty();
             return known && queue.acknowledged > 0
                     ? Optional.of(new Losses(
                             history.ok("enqueue"),
@@ -111,7 +112,7 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
         }
     }
 
-    private Finding judge(QueueFates queue) {
+    private Finding decide(QueueFates queue) {
         Overtaking overtaking = queue.overtaking();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("acknowledged", queue.acknowledged);
@@ -119,12 +120,12 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
         details.put("lost", queue.lost.size());
         details.put("perhaps taken", queue.perhapsTaken.size());
         details.put("perhaps drained", queue.perhapsDrained.size());
-        details.put("perhaps left in the queue", queue.left.size());
+        details.put("perhaps left in the queue", queue.stillQueued.size());
         details.put("unexpected", queue.unexpected.size());
         details.put("duplicated", queue.duplicated.size());
         details.put("reordered", overtaking.count());
         details.put("recovered", queue.recovered.size());
-        details.put("recovered messages", queue.shown(queue.recovered));
+        details.put("recovered messages", queue.format(queue.recovered));
         if (!queue.perhapsTaken.isEmpty()) {
             String messages = Words.count(queue.perhapsTaken.size(), "missing message", "missing messages");
             details.put(Finding.NOT_CHECKED, List.of(messages + " (dequeues that timed out can explain that)"));
@@ -154,15 +155,15 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
                     "messages were dequeued out of order, but they may be redeliveries: a dequeue with an unknown"
                             + " outcome may already have taken them in order");
         }
-        return queue.left.isEmpty()
+        return queue.stillQueued.isEmpty()
                 ? Verdict.valid()
-                : Unknown.Kind.NO_FINAL_READ.because(missing(queue, queue.left)
+                : Unknown.Kind.NO_FINAL_READ.because(missing(queue, queue.stillQueued)
                         + " never left the queue and may still be in it, because no client found the queue empty"
                         + " afterwards");
     }
 
     private static String missing(QueueFates queue, IntList enqueues) {
         return Words.count(enqueues.size(), "acknowledged message", "acknowledged messages") + " ("
-                + queue.shown(enqueues) + ")";
+                + queue.format(enqueues) + ")";
     }
 }

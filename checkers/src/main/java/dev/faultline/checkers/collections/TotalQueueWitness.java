@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Explains the lost, unexpected, duplicated and reordered messages of a queue, in that order. */
 final class TotalQueueWitness implements Witness, Evidence.Source {
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     private final QueueFates queue;
 
@@ -51,11 +51,11 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
         }
         if (!queue.unexpected.isEmpty()) {
             parts.add("dequeued, although no client had enqueued " + (queue.unexpected.size() == 1 ? "it: " : "them: ")
-                    + queue.shownDeliveries(queue.unexpected));
+                    + queue.formatDeliveries(queue.unexpected));
         }
         if (!duplicated.isEmpty()) {
             parts.add("dequeued more often than " + (duplicated.size() == 1 ? "it" : "they") + " had been enqueued: "
-                    + queue.shownDeliveries(duplicated));
+                    + queue.formatDeliveries(duplicated));
         }
         if (overtaking.count() > 0) {
             parts.add(Words.count(overtaking.count(), "message", "messages")
@@ -67,47 +67,47 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
     private String loss() {
         int lost = queue.lost.size();
         return gone.size() == lost
-                ? Words.lost(lost, queue.acknowledged, "acknowledged", "message", queue.shown(gone))
+                ? Words.lost(lost, queue.acknowledged, "acknowledged", "message", queue.format(gone))
                 : "at least " + Words.count(lost) + " of " + Words.count(queue.acknowledged)
                         + " acknowledged messages " + (lost == 1 ? "was" : "were") + " lost: "
-                        + queue.shown(gone) + ", of which dequeues of unknown outcome may have taken "
+                        + queue.format(gone) + ", of which dequeues of unknown outcome may have taken "
                         + queue.perhapsTaken.size();
     }
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (int enqueue : first(gone)) {
             Operation sent = queue.operations.operation(enqueue);
             Operation empty = queue.operations.operation(queue.emptyAfter(enqueue));
-            story.add(Words.who(sent) + " enqueued " + Edn.print(queue.message(enqueue))
+            lines.add(Words.who(sent) + " enqueued " + Edn.print(queue.message(enqueue))
                     + Words.at(", acknowledged at ", sent.completedAt()) + "; no client ever dequeued it, and "
                     + Words.who(empty) + " found the queue empty" + Words.at(" at ", empty.completedAt()) + " ("
                     + empty.function() + ")");
         }
         for (int delivery : first(queue.unexpected)) {
-            story.add(told(delivery));
+            lines.add(describe(delivery));
         }
         for (int delivery : first(duplicated)) {
-            story.add(told(delivery) + " once more");
+            lines.add(describe(delivery) + " once more");
         }
         if (overtaking.count() > 0) {
             Operation late = queue.operations.operation(overtaking.late());
             Operation early = queue.operations.operation(overtaking.early());
-            story.add(Edn.print(early.argument()) + " had been acknowledged" + Words.at(" at ", early.completedAt())
+            lines.add(Edn.print(early.argument()) + " had been acknowledged" + Words.at(" at ", early.completedAt())
                     + " before " + Edn.print(late.argument()) + " was sent" + Words.at(" at ", late.invokedAt())
                     + ", but was dequeued after it");
         }
-        return story;
+        return lines;
     }
 
-    private String told(int delivery) {
+    private String describe(int delivery) {
         Operation to = queue.deliveredTo(delivery);
         return Words.who(to) + " got " + Edn.print(queue.delivered(delivery)) + Words.at(" at ", to.completedAt());
     }
 
     private static int[] first(IntList all) {
-        return all.intStream().limit(TOLD_MAX).toArray();
+        return all.intStream().limit(SHOWN_MAX).toArray();
     }
 
     @Override

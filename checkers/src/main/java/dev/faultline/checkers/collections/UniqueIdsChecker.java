@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UniqueIdsChecker implements Checker {
     private static final int NONE = -1;
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     @Override
     public String name() {
@@ -103,7 +103,7 @@ public final class UniqueIdsChecker implements Checker {
             details.put("given again", again.size());
             extremes.shown().ifPresent(range -> details.put("range", range));
             Verdict verdict = !again.isEmpty()
-                    ? Verdict.invalid(tale())
+                    ? Verdict.invalid(witness())
                     : given < 2
                             ? Unknown.Kind.NOTHING_TESTED.because(
                                     given == 0
@@ -113,16 +113,16 @@ public final class UniqueIdsChecker implements Checker {
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness tale() {
+        private DescribedWitness witness() {
             List<@Nullable Object> ids = new ArrayList<>();
-            List<String> story = new ArrayList<>();
+            List<String> lines = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
             for (int op : again) {
                 Object id = id(op);
                 Operation first = operations.operation(owners[operations.results()[op]]);
                 Operation second = operations.operation(op);
-                if (ids.size() < TOLD_MAX) {
-                    story.add(Words.who(first) + " got " + Edn.print(id) + Words.at(" at ", first.completedAt())
+                if (ids.size() < SHOWN_MAX) {
+                    lines.add(Words.who(first) + " got " + Edn.print(id) + Words.at(" at ", first.completedAt())
                             + ", and " + Words.who(second) + " got it too" + Words.at(" at ", second.completedAt()));
                     cited.add(Cited.context(first, "got " + Edn.print(id) + " first"));
                 }
@@ -134,7 +134,7 @@ public final class UniqueIdsChecker implements Checker {
                     : Words.count(again.size()) + " duplicate ids were issued: " + Ranges.of(ids);
             return new DescribedWitness(
                     summary,
-                    story,
+                    lines,
                     cited,
                     Map.of(
                             "given",
@@ -146,20 +146,20 @@ public final class UniqueIdsChecker implements Checker {
 
     /** The minimum and maximum id, if all ids are integers or all are strings. */
     private static final class Extremes {
-        private @Nullable Object least;
+        private @Nullable Object min;
         private @Nullable Object greatest;
         private boolean mixed;
 
         void add(Object id) {
-            Object low = least;
+            Object low = min;
             Object high = greatest;
             if (low == null || high == null) {
-                least = id;
+                min = id;
                 greatest = id;
                 mixed = !(id instanceof Long || id instanceof String);
             } else if (!mixed) {
                 mixed = !low.getClass().equals(id.getClass());
-                least = !mixed && compare(id, low) < 0 ? id : low;
+                min = !mixed && compare(id, low) < 0 ? id : low;
                 greatest = !mixed && compare(id, high) > 0 ? id : high;
             }
         }
@@ -171,9 +171,7 @@ public final class UniqueIdsChecker implements Checker {
         }
 
         Optional<String> shown() {
-            return mixed || least == null
-                    ? Optional.empty()
-                    : Optional.of(Edn.print(least) + " to " + Edn.print(greatest));
+            return mixed || min == null ? Optional.empty() : Optional.of(Edn.print(min) + " to " + Edn.print(greatest));
         }
     }
 }

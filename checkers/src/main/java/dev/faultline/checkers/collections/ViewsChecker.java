@@ -66,7 +66,7 @@ public final class ViewsChecker implements Checker {
         int removalBegun = Integer.MAX_VALUE;
 
         /** Whether it is an initial member: a view contained it before any change of it was invoked. */
-        boolean founder;
+        boolean initial;
 
         /** Whether this membership state is possible once all acknowledged changes have taken effect. */
         boolean mayBe(boolean member) {
@@ -74,7 +74,7 @@ public final class ViewsChecker implements Checker {
             for (Operation change : changes) {
                 newest = change.isOk() ? change : newest;
             }
-            if (newest == null && founder == member) {
+            if (newest == null && initial == member) {
                 return true;
             }
             for (Operation change : changes) {
@@ -112,7 +112,7 @@ public final class ViewsChecker implements Checker {
             for (Operation view : views) {
                 for (Long member : members(view)) {
                     Fate fate = fates.computeIfAbsent(member, number -> new Fate());
-                    fate.founder |=
+                    fate.initial |=
                             fate.changes.isEmpty() || (fate.changes.get(0).invokedRank() > view.completedRank());
                 }
                 if (view.invokedRank() > lastAnswered) {
@@ -121,9 +121,9 @@ public final class ViewsChecker implements Checker {
             }
             last.values().removeIf(this::isOfNoMember);
             // A missing initial member is reported once, and then no longer checked.
-            Map<Long, Fate> founders = new TreeMap<>(fates);
-            founders.values().removeIf(fate -> !fate.founder);
-            views.forEach(view -> neverRemoved(view, founders));
+            Map<Long, Fate> initialMembers = new TreeMap<>(fates);
+            initialMembers.values().removeIf(fate -> !fate.initial);
+            views.forEach(view -> neverRemoved(view, initialMembers));
             last.values().forEach(this::inTheEnd);
         }
 
@@ -161,13 +161,13 @@ public final class ViewsChecker implements Checker {
             return fate != null && !fate.changes.isEmpty() && fate.mayBe(false);
         }
 
-        private void neverRemoved(Operation view, Map<Long, Fate> founders) {
+        private void neverRemoved(Operation view, Map<Long, Fate> initialMembers) {
             Collection<Long> members = members(view);
-            founders.entrySet().removeIf(founder -> {
+            initialMembers.entrySet().removeIf(entry -> {
                 boolean missing =
-                        founder.getValue().removalBegun > view.completedRank() && !members.contains(founder.getKey());
+                        entry.getValue().removalBegun > view.completedRank() && !members.contains(entry.getKey());
                 if (missing) {
-                    breach(new Breach(Kind.MISSING, founder.getKey(), view, null));
+                    breach(new Breach(Kind.MISSING, entry.getKey(), view, null));
                 }
                 return missing;
             });
@@ -176,13 +176,13 @@ public final class ViewsChecker implements Checker {
         private void inTheEnd(Operation view) {
             Collection<Long> members = members(view);
             fates.forEach((node, fate) -> {
-                boolean there = members.contains(node);
-                if (!fate.mayBe(there)) {
+                boolean present = members.contains(node);
+                if (!fate.mayBe(present)) {
                     Operation since = fate.changes.stream()
                             .filter(Operation::isOk)
                             .reduce((first, second) -> second)
                             .orElse(null);
-                    breach(new Breach(there ? Kind.STILL_THERE : Kind.MISSING, node, view, since));
+                    breach(new Breach(present ? Kind.STILL_THERE : Kind.MISSING, node, view, since));
                 }
             });
         }

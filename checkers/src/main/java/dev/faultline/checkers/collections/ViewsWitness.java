@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The membership views that were wrong. */
 public record ViewsWitness(List<Breach> breaches) implements Witness {
-    private static final int TOLD_MAX = 3;
+    private static final int SHOWN_MAX = 3;
 
     /** The kinds of violation for a member. */
     public enum Kind {
@@ -51,7 +51,7 @@ public record ViewsWitness(List<Breach> breaches) implements Witness {
     @Override
     public String summary() {
         return breaches.stream()
-                .limit(TOLD_MAX)
+                .limit(SHOWN_MAX)
                 .map(breach -> breach.kind == Kind.MISSING
                         ? "member " + breach.node + " is missing"
                         : breach.node + " was removed and is still a member")
@@ -60,10 +60,10 @@ public record ViewsWitness(List<Breach> breaches) implements Witness {
 
     @Override
     public List<String> story() {
-        return breaches.stream().limit(TOLD_MAX).map(ViewsWitness::told).toList();
+        return breaches.stream().limit(SHOWN_MAX).map(ViewsWitness::describe).toList();
     }
 
-    private static String told(Breach breach) {
+    private static String describe(Breach breach) {
         Operation since = breach.since;
         String before = since == null
                 ? "no client had tried to remove " + breach.node

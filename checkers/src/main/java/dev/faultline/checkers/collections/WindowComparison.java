@@ -106,40 +106,40 @@ final class WindowComparison {
             return Verdict.invalid(Witness.of(
                     "the log has " + Words.count(surplus.size(), "event", "events")
                             + " more often than sent, the first is " + Edn.print(surplus.get(0)),
-                    surplusStory(surplus.get(0)),
+                    explainSurplus(surplus.get(0)),
                     Cited.symptom(replay, "the replay")));
         }
         if (!wrong.isEmpty()) {
             return Verdict.invalid(wrongSums());
         }
-        return progress.setback().<Verdict>map(Verdict::invalid).orElseGet(this::withoutViolation);
+        return progress.regression().<Verdict>map(Verdict::invalid).orElseGet(this::withoutViolation);
     }
 
     private Witness lostEvents() {
         Witness counted = ((Invalid) losses().verdict()).witness();
-        List<String> story = new ArrayList<>(List.of(told(lost.get(0))));
+        List<String> lines = new ArrayList<>(List.of(describe(lost.get(0))));
         if (lost.size() > 1) {
-            story.add("the last lost event: " + told(lost.get(lost.size() - 1)));
+            lines.add("the last lost event: " + describe(lost.get(lost.size() - 1)));
         }
-        story.add("but " + replayed() + " lacks " + (lost.size() == 1 ? "it" : "them"));
+        lines.add("but " + replayed() + " lacks " + (lost.size() == 1 ? "it" : "them"));
         List<Cited> cited = new ArrayList<>(counted.cited());
         cited.add(Cited.symptom(replay, "the replay"));
-        return Witness.of(counted.summary(), story, cited.toArray(Cited[]::new));
+        return Witness.of(counted.summary(), lines, cited.toArray(Cited[]::new));
     }
 
-    private List<String> surplusStory(List<Long> event) {
+    private List<String> explainSurplus(List<Long> event) {
         Operation send = sends.get(event);
         List<Long> offsets = log.offsetsOf(event);
         return List.of(
                 send == null || send.invokedRank() > replay.completedRank()
                         ? "no send of " + Edn.print(event)
                                 + " that may have succeeded had begun by the end of the replay"
-                        : told(send),
+                        : describe(send),
                 "but " + replayed() + " has it at " + (offsets.size() == 1 ? "offset " : "the offsets ")
                         + Ranges.of(offsets));
     }
 
-    private static String told(Operation send) {
+    private static String describe(Operation send) {
         return Words.who(send) + " sent " + Edn.print(send.argument())
                 + (send.isOk() ? Words.at(", acknowledged at ", send.completedAt()) : ", with unknown outcome");
     }

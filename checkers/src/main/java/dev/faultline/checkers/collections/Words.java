@@ -35,11 +35,11 @@ final class Words {
      * @param kind an adjective for the total, such as {@code acknowledged}; may be empty
      * @param which the lost items
      */
-    static String lost(int lost, int of, String kind, String thing, String which) {
-        String alike = kind.isEmpty() ? "" : " " + kind;
+    static String lost(int lost, int of, String kind, String noun, String which) {
+        String qualifier = kind.isEmpty() ? "" : " " + kind;
         return lost == 1
-                ? thing + " " + which + " was lost (1 of " + count(of) + alike + ")"
-                : count(lost) + " of " + count(of) + alike + " " + thing + "s were lost: " + which;
+                ? noun + " " + which + " was lost (1 of " + count(of) + qualifier + ")"
+                : count(lost) + " of " + count(of) + qualifier + " " + noun + "s were lost: " + which;
     }
 
     /** {@code n1 (999), n2 (500)}: how many of them each node answered. */

@@ -34,7 +34,7 @@ final class Failovers {
     private record Topic(String kind, long subject) {}
 
     /** When each candidate was first notified of a topic. All times here are milliseconds since the run began. */
-    private final Map<Topic, Map<Long, Long>> told = new HashMap<>();
+    private final Map<Topic, Map<Long, Long>> notified = new HashMap<>();
 
     private final NavigableMap<Long, Beat> lastBeatByEpoch = new TreeMap<>();
     private final Map<Long, Long> assignedByEpoch = new HashMap<>();
@@ -42,7 +42,7 @@ final class Failovers {
     Failovers(ElectionHistory election) {
         for (Beat beat : election.beats()) {
             for (News news : beat.answer().news()) {
-                told.computeIfAbsent(new Topic(news.kind(), news.subject()), topic -> new HashMap<>())
+                notified.computeIfAbsent(new Topic(news.kind(), news.subject()), topic -> new HashMap<>())
                         .putIfAbsent(
                                 beat.answer().candidate(),
                                 beat.operation().completedAt() / NANOS_A_MILLI - news.ageMillis());
@@ -55,23 +55,23 @@ final class Failovers {
     }
 
     /** Returns the upper median of each step, and the duration of the longest timed failover. */
-    Map<String, Object> figures() {
+    Map<String, Object> metrics() {
         List<Beat> leaders = List.copyOf(lastBeatByEpoch.values());
         List<List<Long>> timed = IntStream.range(1, leaders.size())
                 .mapToObj(i -> stepsSeen(leaders.get(i - 1), leaders.get(i)))
                 .filter(steps -> steps.size() == STEPS.size())
                 .toList();
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("failovers timed", timed.size());
+        Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("failovers timed", timed.size());
         if (!timed.isEmpty()) {
             for (int step = 0; step < STEPS.size(); step++) {
-                figures.put("ms to " + STEPS.get(step), sorted(timed, step).get(timed.size() / 2));
+                metrics.put("ms to " + STEPS.get(step), sorted(timed, step).get(timed.size() / 2));
             }
-            figures.put(
+            metrics.put(
                     "ms for the longest of them",
                     sorted(timed, STEPS.size() - 1).get(timed.size() - 1));
         }
-        return figures;
+        return metrics;
     }
 
     private static List<Long> sorted(List<List<Long>> timed, int step) {
@@ -81,19 +81,19 @@ final class Failovers {
     private List<Long> stepsSeen(Beat old, Beat next) {
         long silent = old.operation().invokedAt() / NANOS_A_MILLI;
         long successor = next.answer().candidate();
-        Map<Long, Long> gone = told(News.GONE, old.answer().candidate());
+        Map<Long, Long> gone = notified(News.GONE, old.answer().candidate());
         return Stream.of(
                         gone.values().stream().min(Long::compare),
                         Optional.ofNullable(gone.get(successor)),
-                        Optional.ofNullable(told(News.ELECTED, next.epoch()).get(successor)),
-                        told(News.ANNOUNCED, next.epoch()).values().stream().max(Long::compare),
+                        Optional.ofNullable(notified(News.ELECTED, next.epoch()).get(successor)),
+                        notified(News.ANNOUNCED, next.epoch()).values().stream().max(Long::compare),
                         Optional.ofNullable(assignedByEpoch.get(next.epoch())))
                 .flatMap(Optional::stream)
                 .map(moment -> moment - silent)
                 .toList();
     }
 
-    private Map<Long, Long> told(String kind, long subject) {
-        return told.getOrDefault(new Topic(kind, subject), Map.of());
+    private Map<Long, Long> notified(String kind, long subject) {
+        return notified.getOrDefault(new Topic(kind, subject), Map.of());
     }
 }

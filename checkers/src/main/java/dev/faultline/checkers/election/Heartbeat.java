@@ -53,9 +53,9 @@ public record Heartbeat(long candidate, @Nullable Long epoch, List<Long> candida
 
     /** Returns the value to record in a history. */
     public List<@Nullable Object> value() {
-        List<List<Object>> told = news.stream()
+        List<List<Object>> encoded = news.stream()
                 .map(one -> List.<Object>of(one.kind(), one.subject(), one.ageMillis()))
                 .toList();
-        return Collections.unmodifiableList(Arrays.asList(candidate, epoch, candidates, told));
+        return Collections.unmodifiableList(Arrays.asList(candidate, epoch, candidates, encoded));
     }
 }

@@ -73,7 +73,7 @@ public record Succession(boolean stalls) implements Checker, TellsVacuity {
                     "leaders",
                     election.leading().stream().map(Beat::epoch).distinct().count());
             details.put("assignments fenced off", fencedOff(history));
-            details.putAll(new Failovers(election).figures());
+            details.putAll(new Failovers(election).metrics());
             Verdict verdict = ofLeaders(election.leading())
                     .or(() -> ofPlans(election))
                     .<Verdict>map(Verdict::invalid)
@@ -143,7 +143,7 @@ public record Succession(boolean stalls) implements Checker, TellsVacuity {
                     && source.plan().equals(read.plan())
                     && source.operation().invokedRank() < read.operation().completedRank();
             if (!known && !read.plan().equals(Plan.NONE)) {
-                return Optional.of(SuccessionWitness.madeUp(read));
+                return Optional.of(SuccessionWitness.phantomRead(read));
             }
             seen.add(read.plan());
         }

@@ -31,16 +31,16 @@ record SuccessionWitness(String summary, List<String> story, List<Cited> cited) 
                 Cited.context(other.operation(), "the other leader"));
     }
 
-    static Witness madeUp(Access read) {
+    static Witness phantomRead(Access read) {
         return Witness.of(
-                did(read) + " with workers " + read.plan().workers() + ", which no leader had assigned",
-                List.of(did(read) + during(read.operation())
+                describe(read) + " with workers " + read.plan().workers() + ", which no leader had assigned",
+                List.of(describe(read) + during(read.operation())
                         + ", but no assignment of that plan that may have succeeded had begun by then"),
                 Cited.culprit(read.operation(), "read a plan that was never assigned"));
     }
 
     static Witness wentBack(Access late, Access newer, ElectionHistory election) {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         List<Cited> cited = new ArrayList<>(List.of(
                 Cited.culprit(late.operation(), "took effect too late"),
                 Cited.context(newer.operation(), "had already completed")));
@@ -51,14 +51,14 @@ record SuccessionWitness(String summary, List<String> story, List<Cited> cited) 
                     .filter(beat -> beat.epoch() == late.plan().epoch())
                     .reduce((earlier, later) -> later)
                     .ifPresent(last -> {
-                        story.add(confirmed(last) + " for the last time");
+                        lines.add(confirmed(last) + " for the last time");
                         cited.add(Cited.context(last.operation(), "the old leader's last heartbeat"));
                     });
             leading.stream()
                     .filter(beat -> beat.epoch() == newer.plan().epoch())
                     .findFirst()
                     .ifPresent(first -> {
-                        story.add(confirmed(first));
+                        lines.add(confirmed(first));
                         cited.add(Cited.context(first.operation(), "the new leader's first heartbeat"));
                     });
         }
@@ -69,18 +69,18 @@ record SuccessionWitness(String summary, List<String> story, List<Cited> cited) 
                         > newer.operation().invokedRank())
                 .findFirst();
         straggler.ifPresent(assignment -> {
-            story.add(did(assignment) + " as late as "
+            lines.add(describe(assignment) + " as late as "
                     + seconds(assignment.operation().invokedAt()) + ", and was not refused");
             cited.add(Cited.context(assignment.operation(), "the deposed leader's assignment"));
         });
-        story.add("by " + seconds(newer.operation().completedAt()) + " the tasks were with candidates "
+        lines.add("by " + seconds(newer.operation().completedAt()) + " the tasks were with candidates "
                 + newer.plan().workers());
-        story.add("after " + seconds(late.operation().invokedAt()) + " they were with "
+        lines.add("after " + seconds(late.operation().invokedAt()) + " they were with "
                 + late.plan().workers());
         String what = (deposed && !late.reads()) || straggler.isPresent()
                 ? "a deposed leader was not fenced off: "
                 : "an assignment was undone: ";
-        return new SuccessionWitness(what + did(late) + " after " + did(newer), story, cited);
+        return new SuccessionWitness(what + describe(late) + " after " + describe(newer), lines, cited);
     }
 
     private static String led(Beat beat) {
@@ -97,7 +97,7 @@ record SuccessionWitness(String summary, List<String> story, List<Cited> cited) 
                 + seconds(beat.operation().completedAt());
     }
 
-    private static String did(Access access) {
+    private static String describe(Access access) {
         return who(access.operation())
                 + (access.reads() ? " read " : " assigned ")
                 + access.plan().name();

@@ -46,7 +46,7 @@ final class Consumers {
         /** The last of its calls that recorded a rebalance of a key, and the last with one that names no keys. */
         final Map<Object, Integer> rebalanced = new HashMap<>();
 
-        int allRebalanced = PartitionLog.NOBODY;
+        int allRebalanced = PartitionLog.NONE;
 
         /** The keys that it polls; null where the history does not say. */
         @Nullable
@@ -100,8 +100,8 @@ final class Consumers {
                 ofAll = Math.max(ofAll, poll.invokedRank);
             }
         }
-        int least = ofAll;
-        return key -> Math.max(least, byKey.getOrDefault(key, -1));
+        int min = ofAll;
+        return key -> Math.max(min, byKey.getOrDefault(key, -1));
     }
 
     private void follow(int op, Operation operation) {
@@ -113,7 +113,7 @@ final class Consumers {
             if (LogSteps.polls(operation)) {
                 consumer.ended = new EmptyPoll(operation.invokedRank(), consumer.keys);
             }
-            LogSteps.tell(operation, new Steps(op, operation, consumer));
+            LogSteps.visit(operation, new Steps(op, operation, consumer));
         } else if (LogSteps.polls(operation)) {
             consumer.positions.clear();
             if (!consumer.assigned) {
@@ -145,7 +145,7 @@ final class Consumers {
         if (consumer.assigned
                 && Boolean.TRUE.equals(history.event(operation.invokedRank()).extra("seek-to-beginning?"))) {
             for (Object key : LogSteps.list(operation, operation.argument())) {
-                consumer.positions.put(LogSteps.key(key), new Position(LogSteps.NOWHERE, op));
+                consumer.positions.put(LogSteps.key(key), new Position(LogSteps.NO_OFFSET, op));
             }
         }
     }
@@ -172,7 +172,7 @@ final class Consumers {
             for (Object message : messages) {
                 consumer.ended = null;
                 long offset = LogSteps.offset(poll, LogSteps.pair(poll, message));
-                if (offset == LogSteps.NOWHERE) {
+                if (offset == LogSteps.NO_OFFSET) {
                     continue;
                 }
                 if (before != null) {
@@ -216,14 +216,14 @@ final class Consumers {
         }
 
         private LogBreach skipped(PartitionLog log, Position from, long to, int missed) {
-            Operation before = from.offset == LogSteps.NOWHERE ? null : operations.get(from.by);
+            Operation before = from.offset == LogSteps.NO_OFFSET ? null : operations.get(from.by);
             Operation other = operations.get(log.missed(from.offset).polledBy);
             return LogBreach.skipped(log, from.offset, to, missed, before, poll, other);
         }
 
         /** Whether the key was given to another consumer and back since that call, or within this one. */
         private boolean isRebalanced(Object key, int since) {
-            int last = Math.max(consumer.allRebalanced, consumer.rebalanced.getOrDefault(key, PartitionLog.NOBODY));
+            int last = Math.max(consumer.allRebalanced, consumer.rebalanced.getOrDefault(key, PartitionLog.NONE));
             return last > since || last == number;
         }
     }

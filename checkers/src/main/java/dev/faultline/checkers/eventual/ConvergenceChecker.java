@@ -147,7 +147,7 @@ public final class ConvergenceChecker implements Checker {
                 .collect(Collectors.groupingBy(key -> key.undecided(nodes), LinkedHashMap::new, Collectors.toList()));
         if (!undecided.isEmpty()) {
             return Verdict.compose(undecided.entrySet().stream()
-                    .map(cause -> Unknown.Kind.NO_FINAL_READ.because(told(cause.getValue()) + cause.getKey()))
+                    .map(cause -> Unknown.Kind.NO_FINAL_READ.because(describe(cause.getValue()) + cause.getKey()))
                     .toList());
         }
         return keys.stream().anyMatch(FinalAnswers::isWritten)
@@ -155,7 +155,7 @@ public final class ConvergenceChecker implements Checker {
                 : Unknown.Kind.NOTHING_TESTED.because("nothing was written, so the replicas had nothing to agree on");
     }
 
-    private static String told(List<FinalAnswers> keys) {
+    private static String describe(List<FinalAnswers> keys) {
         return keys.size() == 1
                 ? Telling.ofKey(keys.get(0).key())
                 : String.format(

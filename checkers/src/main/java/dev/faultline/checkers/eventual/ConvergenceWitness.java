@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the write that produced it.
  */
 final class ConvergenceWitness implements Witness, Evidence.Source {
-    private static final int TOLD_MAX = 4;
+    private static final int SHOWN_MAX = 4;
 
     private final int keys;
     private final List<FinalAnswers> wrong;
@@ -76,24 +76,24 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         first.replicasByValue().keySet().stream()
-                .limit(TOLD_MAX)
+                .limit(SHOWN_MAX)
                 .map(this::origin)
-                .forEach(story::add);
+                .forEach(lines::add);
         Operation newest = first.newest();
         if (first.breach() == Breach.LOST && newest != null) {
-            story.add(Edn.print(first.valueOf(newest)) + " was written after that: " + written(newest));
+            lines.add(Edn.print(first.valueOf(newest)) + " was written after that: " + written(newest));
         }
         LongSummaryStatistics begun =
                 first.last().stream().mapToLong(Operation::invokedAt).summaryStatistics();
         if (quiet.nanos() >= 0 && begun.getMin() >= 0) {
             Moment first = new Moment(begun.getMin() - quiet.nanos());
             Moment last = new Moment(begun.getMax() - quiet.nanos());
-            story.add("the last write or fault was" + Telling.at(quiet.nanos()) + ", and the replicas were last read "
+            lines.add("the last write or fault was" + Telling.at(quiet.nanos()) + ", and the replicas were last read "
                     + (first.equals(last) ? first : first.to(last)) + " later");
         }
-        return story;
+        return lines;
     }
 
     /** Where a value comes from. */
@@ -171,7 +171,7 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
                 .toList();
         List<Citation> writes = cited().stream()
                 .filter(one -> !one.wrong())
-                .limit(TOLD_MAX)
+                .limit(SHOWN_MAX)
                 .map(Citation::of)
                 .toList();
         return List.of(new Evidence.Diverged(first.key(), reads, writes));

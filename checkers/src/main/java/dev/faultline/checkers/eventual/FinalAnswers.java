@@ -61,7 +61,7 @@ final class FinalAnswers {
                 answers.read(operation);
             }
         }
-        answers.breach = answers.judge();
+        answers.breach = answers.decide();
         return answers;
     }
 
@@ -85,7 +85,7 @@ final class FinalAnswers {
         return node == null ? "process " + read.process() : node;
     }
 
-    private @Nullable Breach judge() {
+    private @Nullable Breach decide() {
         Set<@Nullable Object> values = new LinkedHashSet<>(replicasByValue().keySet());
         if (values.stream().anyMatch(value -> !isWritten(value))) {
             return Breach.UNWRITTEN;

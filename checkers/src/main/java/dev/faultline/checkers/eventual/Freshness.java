@@ -119,7 +119,7 @@ final class Freshness {
         return replacement;
     }
 
-    void tell(Map<String, Object> details) {
+    void addDetails(Map<String, Object> details) {
         details.put("reads", reads);
         details.put("stale reads", stale);
         if (longest >= 0) {

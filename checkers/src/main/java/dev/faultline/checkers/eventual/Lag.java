@@ -11,14 +11,14 @@ import dev.faultline.checkers.verdict.Verdict;
 record Lag(Clusters clusters, Versions versions, int[] worst) {
 
     static Lag of(Clusters clusters, int allowed, VersionSearch.Steps steps) {
-        Versions most = new Versions(1, 1);
+        Versions max = new Versions(1, 1);
         int[] worst = {};
         for (int[] chunk : Chunks.of(clusters)) {
             Versions versions = Versions.of(clusters, chunk, allowed, steps);
-            worst = versions.least() > most.least() ? chunk : worst;
-            most = most.or(versions);
+            worst = versions.least() > max.least() ? chunk : worst;
+            max = max.or(versions);
         }
-        return new Lag(clusters, most, worst);
+        return new Lag(clusters, max, worst);
     }
 
     Verdict verdict(String key, int allowed) {

@@ -28,7 +28,7 @@ record LagWitness(
     /** The maximum number of a chunk's values to compare. */
     private static final int COMPARED_MAX = 1_000;
 
-    private static final int TOLD_MAX = 4;
+    private static final int SHOWN_MAX = 4;
 
     static LagWitness of(String key, Versions versions, int allowed, Clusters clusters, int[] chunk) {
         int[] compared = Arrays.copyOf(chunk, Math.min(chunk.length, COMPARED_MAX));
@@ -72,7 +72,7 @@ record LagWitness(
     public String summary() {
         String found = Telling.who(lateRead()) + " read " + shown(old);
         String others =
-                Telling.list(newer.stream().limit(TOLD_MAX).map(this::shown).toList());
+                Telling.list(newer.stream().limit(SHOWN_MAX).map(this::shown).toList());
         return Telling.ofKey(key) + found
                 + (certain
                         ? ", although newer values had been visible: " + others
@@ -88,20 +88,20 @@ record LagWitness(
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
-        story.add(presence(old));
-        newer.stream().limit(TOLD_MAX).map(this::presence).forEach(story::add);
-        story.add("after that " + Telling.who(lateRead()) + " began a read"
+        List<String> lines = new ArrayList<>();
+        lines.add(presence(old));
+        newer.stream().limit(SHOWN_MAX).map(this::presence).forEach(lines::add);
+        lines.add("after that " + Telling.who(lateRead()) + " began a read"
                 + Telling.at(lateRead().invokedAt()) + ", which returned " + shown(old));
         if (!certain) {
             newer.stream()
                     .filter(value -> clusters.isForward(value))
                     .limit(1)
                     .map(value -> clusters.operations.operation(clusters.neededBy[value]))
-                    .forEach(read -> story.add("and " + Telling.who(read) + " began a read"
+                    .forEach(read -> lines.add("and " + Telling.who(read) + " began a read"
                             + Telling.at(read.invokedAt()) + ", which returned " + Edn.print(read.value())));
         }
-        return story;
+        return lines;
     }
 
     private String presence(int value) {
@@ -117,7 +117,7 @@ record LagWitness(
     public List<Cited> cited() {
         List<Cited> cited = new ArrayList<>();
         cited.add(Cited.culprit(lateRead(), "returned an old value"));
-        for (int value : newer.subList(0, Math.min(newer.size(), TOLD_MAX))) {
+        for (int value : newer.subList(0, Math.min(newer.size(), SHOWN_MAX))) {
             Operation by = operation(clusters.thereBy[value]);
             if (by != null) {
                 cited.add(Cited.context(by, "shows that " + shown(value) + " was visible earlier"));
@@ -136,7 +136,7 @@ record LagWitness(
         data.put("versionsAtMost", versions.most());
         data.put("allowed", allowed);
         data.put("read", lateRead().toString());
-        data.put("newer", newer.stream().limit(TOLD_MAX).map(this::shown).toList());
+        data.put("newer", newer.stream().limit(SHOWN_MAX).map(this::shown).toList());
         return data;
     }
 

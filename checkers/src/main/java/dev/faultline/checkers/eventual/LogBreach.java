@@ -52,7 +52,7 @@ record LogBreach(String summary, List<String> why, List<Cited> cited) {
     }
 
     static LogBreach gone(PartitionLog log, PartitionLog.Message message, Operation send, Operation read) {
-        String where = message.offset == LogSteps.NOWHERE ? "" : " at offset " + message.offset;
+        String where = message.offset == LogSteps.NO_OFFSET ? "" : " at offset " + message.offset;
         return new LogBreach(
                 of(log.key) + "message " + Edn.print(message.value) + " is lost: it was acknowledged" + where
                         + ", and is not in the log",

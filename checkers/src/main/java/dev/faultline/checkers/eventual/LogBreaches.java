@@ -13,11 +13,11 @@ final class LogBreaches {
     /**
      * Counts an anomaly.
      *
-     * @param told builds the explanation; called only for the first case
+     * @param breach builds the explanation; called only for the first case
      */
-    void add(LogAnomaly anomaly, Supplier<LogBreach> told) {
+    void add(LogAnomaly anomaly, Supplier<LogBreach> breach) {
         if (counts.merge(anomaly, 1, Integer::sum) == 1) {
-            first.put(anomaly, told.get());
+            first.put(anomaly, breach.get());
         }
     }
 

@@ -112,19 +112,19 @@ public final class LogChecker implements Checker, TellsLosses {
 
     @Override
     public Finding find(History history) {
-        return judged(history).finding();
+        return tryDecide(history).finding();
     }
 
     @Override
     public Optional<Losses> losses(History history) {
-        return judged(history).losses();
+        return tryDecide(history).losses();
     }
 
     private record Judged(Finding finding, Optional<Losses> losses) {}
 
-    private Judged judged(History history) {
+    private Judged tryDecide(History history) {
         try {
-            return judge(history);
+            return decide(history);
         } catch (MalformedOperation e) {
             return unknown(Unknown.Kind.UNREADABLE, String.valueOf(e.getMessage()));
         }
@@ -134,7 +134,7 @@ public final class LogChecker implements Checker, TellsLosses {
         return new Judged(new Finding(name(), kind.because(cause), Map.of()), Optional.empty());
     }
 
-    private Judged judge(History history) {
+    private Judged decide(History history) {
         List<Operation> operations = history.operations();
         if (operations.isEmpty()) {
             return unknown(Unknown.Kind.NOTHING_TESTED, "the history is empty");
@@ -150,7 +150,7 @@ public final class LogChecker implements Checker, TellsLosses {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("keys", logs.all().size());
         details.put("acknowledged", logs.count(message -> message.acknowledged));
-        long polled = logs.count(message -> message.polledBy != PartitionLog.NOBODY);
+        long polled = logs.count(message -> message.polledBy != PartitionLog.NONE);
         details.put("polled", polled);
         details.put("polled more than once", logs.count(message -> message.polls > 1));
         details.put("unseen", lost.unseen());
@@ -163,15 +163,16 @@ public final class LogChecker implements Checker, TellsLosses {
         boolean mayLose = allowed.contains(LogAnomaly.LOST_WRITE);
         Verdict verdict = verdict(
                 breaches,
-                doubt(operations, polled, lost.unseen())
-                        .or(() -> mayLose ? Optional.empty() : unseen.doubt().map(Verdict::unknown)));
+                inconclusive(operations, polled, lost.unseen())
+                        .or(() ->
+                                mayLose ? Optional.empty() : unseen.whyUnknown().map(Verdict::unknown)));
         if (verdict instanceof Valid && !mayLose) {
             unseen.remark().ifPresent(remark -> details.put(Finding.REMARK, remark));
         }
         return new Judged(new Finding(name(), verdict, details), lost.losses());
     }
 
-    private Optional<Verdict> doubt(List<Operation> operations, long polled, int unseen) {
+    private Optional<Verdict> inconclusive(List<Operation> operations, long polled, int unseen) {
         if (polled == 0) {
             return Optional.of(Unknown.Kind.NOTHING_TESTED.because("no poll returned a message"));
         }
@@ -190,13 +191,13 @@ public final class LogChecker implements Checker, TellsLosses {
                 : Optional.empty();
     }
 
-    private Verdict verdict(LogBreaches breaches, Optional<Verdict> doubt) {
+    private Verdict verdict(LogBreaches breaches, Optional<Verdict> unknown) {
         List<LogAnomaly> found = Arrays.stream(LogAnomaly.values())
                 .filter(anomaly -> breaches.count(anomaly) > 0 && !allowed.contains(anomaly))
                 .toList();
         if (!found.isEmpty()) {
             return Verdict.invalid(new LogWitness(breaches, found));
         }
-        return doubt.orElseGet(Verdict::valid);
+        return unknown.orElseGet(Verdict::valid);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogSteps {
     /** No offset is known. */
-    static final long NOWHERE = -1;
+    static final long NO_OFFSET = -1;
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
@@ -29,7 +29,7 @@ final class LogSteps {
         /**
          * Receives a send.
          *
-         * @param offset the offset of the message, or {@link #NOWHERE}
+         * @param offset the offset of the message, or {@link #NO_OFFSET}
          */
         void sent(Object key, @Nullable Object value, long offset);
 
@@ -60,15 +60,15 @@ final class LogSteps {
      *
      * @throws MalformedOperation if the call has neither form
      */
-    static void tell(Operation call, Visitor visitor) {
+    static void visit(Operation call, Visitor visitor) {
         if (isSteps(call.argument()) || call.function().equals("txn")) {
-            tellEach(call, visitor);
+            visitEach(call, visitor);
         } else if (call.function().equals("send")) {
-            List<?> asked = pair(call, call.argument());
+            List<?> request = pair(call, call.argument());
             Object answer = call.isOk() && call.result() != null
                     ? pair(call, call.result()).get(1)
-                    : asked.get(1);
-            visitor.sent(key(asked.get(0)), asked.get(1), offset(call, asked.get(1), answer));
+                    : request.get(1);
+            visitor.sent(key(request.get(0)), request.get(1), offset(call, request.get(1), answer));
         } else if (call.isOk()) {
             if (isSteps(call.result())) {
                 list(call, call.result()).forEach(step -> polled(call, step, visitor));
@@ -78,14 +78,14 @@ final class LogSteps {
         }
     }
 
-    private static void tellEach(Operation call, Visitor visitor) {
-        List<?> asked = list(call, call.argument());
-        List<?> answered = call.isOk() && call.result() != null ? list(call, call.result()) : asked;
-        if (answered.size() != asked.size()) {
+    private static void visitEach(Operation call, Visitor visitor) {
+        List<?> request = list(call, call.argument());
+        List<?> answered = call.isOk() && call.result() != null ? list(call, call.result()) : request;
+        if (answered.size() != request.size()) {
             throw new MalformedOperation(call + ": expected an answer to each step");
         }
-        for (int i = 0; i < asked.size(); i++) {
-            List<?> step = list(call, asked.get(i));
+        for (int i = 0; i < request.size(); i++) {
+            List<?> step = list(call, request.get(i));
             List<?> answer = list(call, answered.get(i));
             if (isNamed(step, "send") && step.size() == 3 && answer.size() == 3) {
                 visitor.sent(key(step.get(1)), step.get(2), offset(call, step.get(2), answer.get(2)));
@@ -105,20 +105,20 @@ final class LogSteps {
     }
 
     /** Passes each log's messages in the result of a poll or read to the callback. */
-    static void byKey(Operation call, @Nullable Object answer, BiConsumer<Object, List<?>> told) {
+    static void byKey(Operation call, @Nullable Object answer, BiConsumer<Object, List<?>> action) {
         if (answer == null || (answer instanceof List<?> list && list.isEmpty())) {
             return;
         }
         if (!(answer instanceof Map<?, ?> logs)) {
             throw new MalformedOperation(call + ": expected {key [[offset value] ...]}");
         }
-        logs.forEach((key, messages) -> told.accept(key(key), list(call, messages)));
+        logs.forEach((key, messages) -> action.accept(key(key), list(call, messages)));
     }
 
     /** The offset in {@code [offset value]}; an answer that only says the value has none. */
     private static long offset(Operation call, @Nullable Object value, @Nullable Object answer) {
         if (call.outcome() != Outcome.OK || Objects.equals(answer, value)) {
-            return NOWHERE;
+            return NO_OFFSET;
         }
         List<?> placed = pair(call, answer);
         if (!Objects.equals(placed.get(1), value)) {
@@ -127,11 +127,11 @@ final class LogSteps {
         return offset(call, placed);
     }
 
-    /** The offset of a message {@code [offset value]}, or {@link #NOWHERE}. */
+    /** The offset of a message {@code [offset value]}, or {@link #NO_OFFSET}. */
     static long offset(Operation call, List<?> message) {
         Object offset = message.get(0);
         if (offset == null) {
-            return NOWHERE;
+            return NO_OFFSET;
         }
         if (offset instanceof Long number && number >= 0) {
             return number;

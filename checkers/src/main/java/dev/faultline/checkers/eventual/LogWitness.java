@@ -42,9 +42,9 @@ final class LogWitness implements Witness {
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>(first.get(0).why());
-        first.subList(1, first.size()).forEach(breach -> story.add("also " + breach.summary()));
-        return story;
+        List<String> lines = new ArrayList<>(first.get(0).why());
+        first.subList(1, first.size()).forEach(breach -> lines.add("also " + breach.summary()));
+        return lines;
     }
 
     @Override

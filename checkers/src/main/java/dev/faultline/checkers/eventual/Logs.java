@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reconstructs the logs from sends and polls, and finds the anomalies that do not depend on a consumer's position. */
 final class Logs implements LogSteps.Visitor {
     /** Auxiliary functions of Jepsen's clients, which do not affect the logs. */
-    private static final Set<String> BESIDE = Set.of("crash", "close", "debug-topic-partitions");
+    private static final Set<String> IGNORED = Set.of("crash", "close", "debug-topic-partitions");
 
     private static final Set<String> ASSIGNMENTS = Set.of("assign", "subscribe");
 
@@ -51,7 +51,7 @@ final class Logs implements LogSteps.Visitor {
         for (int op = 0; op < operations.size(); op++) {
             logs.read(op);
         }
-        logs.logs.values().forEach(logs::judgePolled);
+        logs.logs.values().forEach(logs::checkPolled);
         logs.logs.values().forEach(PartitionLog::order);
         return logs;
     }
@@ -61,10 +61,10 @@ final class Logs implements LogSteps.Visitor {
         operation = operations.get(op);
         String function = operation.function();
         if (LogSteps.has(function)) {
-            LogSteps.tell(operation, this);
+            LogSteps.visit(operation, this);
         } else if (function.equals("read") && operation.argument() instanceof List<?> keys) {
             readWhole(keys);
-        } else if (!ASSIGNMENTS.contains(function) && !BESIDE.contains(function)) {
+        } else if (!ASSIGNMENTS.contains(function) && !IGNORED.contains(function)) {
             throw new MalformedOperation(
                     operation + ": expected send, poll, txn, assign or subscribe, or a read of keys");
         }
@@ -82,7 +82,7 @@ final class Logs implements LogSteps.Visitor {
                 long offset = LogSteps.offset(operation, pair);
                 Message message = shown(log(key), pair.get(1));
                 message.readBy = number;
-                if (offset != LogSteps.NOWHERE) {
+                if (offset != LogSteps.NO_OFFSET) {
                     place(log(key), message, offset);
                 }
             }
@@ -121,13 +121,13 @@ final class Logs implements LogSteps.Visitor {
             message.failedBy = number;
             return;
         }
-        if (message.sentBy != PartitionLog.NOBODY) {
+        if (message.sentBy != PartitionLog.NONE) {
             throw new MalformedOperation(operation + ": expected each message to be sent to a key once, but "
                     + Edn.print(value) + " was already sent");
         }
         message.sentBy = number;
         message.acknowledged = operation.isOk();
-        if (offset == LogSteps.NOWHERE) {
+        if (offset == LogSteps.NO_OFFSET) {
             return;
         }
         place(log, message, offset);
@@ -153,7 +153,7 @@ final class Logs implements LogSteps.Visitor {
                 message.polledRank = operation.completedRank();
                 message.polledBy = number;
             }
-            if (offset != LogSteps.NOWHERE) {
+            if (offset != LogSteps.NO_OFFSET) {
                 Place place = place(log, message, offset);
                 place.polledBy = Math.min(place.polledBy, operation.completedRank());
                 if (offset > log.highest) {
@@ -174,7 +174,7 @@ final class Logs implements LogSteps.Visitor {
                     () -> LogBreach.inconsistent(
                             log, offset, place.message.value, operations.get(place.seenBy), message.value, by));
         }
-        if (message.offset == LogSteps.NOWHERE) {
+        if (message.offset == LogSteps.NO_OFFSET) {
             message.offset = offset;
             message.placedBy = number;
         } else if (message.offset != offset && !message.duplicated) {
@@ -186,17 +186,17 @@ final class Logs implements LogSteps.Visitor {
         return place;
     }
 
-    private void judgePolled(PartitionLog log) {
+    private void checkPolled(PartitionLog log) {
         for (Message message : log.messages()) {
-            if (message.shownBy == PartitionLog.NOBODY) {
+            if (message.shownBy == PartitionLog.NONE) {
                 continue;
             }
-            boolean sentByThen = message.sentBy != PartitionLog.NOBODY
+            boolean sentByThen = message.sentBy != PartitionLog.NONE
                     && operations.get(message.sentBy).invokedRank() < message.shownRank;
             if (sentByThen) {
                 continue;
             }
-            if (message.sentBy == PartitionLog.NOBODY && message.failedBy != PartitionLog.NOBODY) {
+            if (message.sentBy == PartitionLog.NONE && message.failedBy != PartitionLog.NONE) {
                 breaches.add(
                         LogAnomaly.ABORTED_READ,
                         () -> LogBreach.aborted(

@@ -40,7 +40,7 @@ final class LostMessages {
     private final Map<Integer, Message> firstShown = new HashMap<>();
 
     /** The acknowledged sends that are known to be either kept or lost, and the lost ones among them. */
-    private final BitSet told = new BitSet();
+    private final BitSet reported = new BitSet();
 
     private final BitSet lost = new BitSet();
 
@@ -86,7 +86,7 @@ final class LostMessages {
     }
 
     Optional<Losses> losses() {
-        return told.isEmpty() ? Optional.empty() : Optional.of(new Losses(sends(told), sends(lost)));
+        return reported.isEmpty() ? Optional.empty() : Optional.of(new Losses(sends(reported), sends(lost)));
     }
 
     private List<Operation> sends(BitSet numbers) {
@@ -96,13 +96,13 @@ final class LostMessages {
     void find(Collection<PartitionLog> logs) {
         logs.stream()
                 .flatMap(log -> log.messages().stream())
-                .filter(message -> message.sentBy != PartitionLog.NOBODY)
+                .filter(message -> message.sentBy != PartitionLog.NONE)
                 .forEach(message ->
                         firstShown.merge(message.sentBy, message, (a, b) -> a.shownRank <= b.shownRank ? a : b));
         for (PartitionLog log : logs) {
             Gap[] gaps = log.gaps();
             for (Message message : log.messages()) {
-                if (message.sentBy != PartitionLog.NOBODY && !findGone(log, message) && message.acknowledged) {
+                if (message.sentBy != PartitionLog.NONE && !findGone(log, message) && message.acknowledged) {
                     findPassedOver(log, message, gaps);
                 }
             }
@@ -111,7 +111,7 @@ final class LostMessages {
 
     /** Reports the message and returns true if the last read of the whole log had to contain it, but does not. */
     private boolean findGone(PartitionLog log, Message message) {
-        if (log.readBy == PartitionLog.NOBODY) {
+        if (log.readBy == PartitionLog.NONE) {
             return false;
         }
         Operation read = operations.get(log.readBy);
@@ -121,7 +121,7 @@ final class LostMessages {
         if (!acknowledgedBefore && shown.shownRank > read.invokedRank()) {
             return false;
         }
-        told.set(message.sentBy, message.acknowledged);
+        reported.set(message.sentBy, message.acknowledged);
         if (message.readBy >= log.readBy) {
             return false;
         }
@@ -135,20 +135,20 @@ final class LostMessages {
     }
 
     private void findPassedOver(PartitionLog log, Message message, Gap[] gaps) {
-        if (message.polledBy != PartitionLog.NOBODY) {
+        if (message.polledBy != PartitionLog.NONE) {
             return;
         }
         Operation send = operations.get(message.sentBy);
-        boolean behind = message.offset != LogSteps.NOWHERE && message.offset < log.highest;
+        boolean behind = message.offset != LogSteps.NO_OFFSET && message.offset < log.highest;
         if (!behind || isTaken(message, gaps[log.index(message.offset)])) {
             unseen++;
-        } else if (message.readBy != PartitionLog.NOBODY) {
+        } else if (message.readBy != PartitionLog.NONE) {
             breaches.add(
                     LogAnomaly.POLL_SKIP,
                     () -> LogBreach.passedOver(
                             log, message, operations.get(log.highestBy), operations.get(message.readBy)));
         } else {
-            told.set(message.sentBy);
+            reported.set(message.sentBy);
             lost.set(message.sentBy);
             breaches.add(
                     LogAnomaly.LOST_WRITE, () -> LogBreach.lost(log, message, send, operations.get(log.highestBy)));

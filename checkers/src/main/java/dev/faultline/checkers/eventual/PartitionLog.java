@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  * {@link dev.faultline.checkers.history.History#operations}.
  */
 final class PartitionLog {
-    static final int NOBODY = -1;
+    static final int NONE = -1;
 
     final Object key;
 
     /** The greatest offset that a poll returned, and that poll. */
-    long highest = LogSteps.NOWHERE;
+    long highest = LogSteps.NO_OFFSET;
 
-    int highestBy = NOBODY;
+    int highestBy = NONE;
 
     /** The read of the whole log that began last. */
-    int readBy = NOBODY;
+    int readBy = NONE;
 
     private final Map<@Nullable Object, Message> messages = new LinkedHashMap<>();
     private final Long2ObjectOpenHashMap<Place> places = new Long2ObjectOpenHashMap<>();
@@ -41,30 +41,30 @@ final class PartitionLog {
     /** A message. Each message is sent only once. */
     static final class Message {
         final @Nullable Object value;
-        int sentBy = NOBODY;
-        int failedBy = NOBODY;
+        int sentBy = NONE;
+        int failedBy = NONE;
         boolean acknowledged;
 
         /** The first poll to return the message, and its completion rank. */
-        int polledBy = NOBODY;
+        int polledBy = NONE;
 
         int polledRank = Integer.MAX_VALUE;
 
         /** The first poll or read of the whole log to return the message, and its completion rank. */
-        int shownBy = NOBODY;
+        int shownBy = NONE;
 
         int shownRank = Integer.MAX_VALUE;
 
         /** The last invoked read that contained the message. */
-        int readBy = NOBODY;
+        int readBy = NONE;
 
         /** How many times polls returned it. */
         int polls;
 
         /** The offset at which the message was first seen, and the operation that saw it. */
-        long offset = LogSteps.NOWHERE;
+        long offset = LogSteps.NO_OFFSET;
 
-        int placedBy = NOBODY;
+        int placedBy = NONE;
         boolean duplicated;
 
         Message(@Nullable Object value) {
@@ -88,7 +88,7 @@ final class PartitionLog {
 
         /** Whether one consumer received this message, so that the others must receive it too. */
         boolean isGiven() {
-            return polledBy < Integer.MAX_VALUE && message.sentBy != NOBODY;
+            return polledBy < Integer.MAX_VALUE && message.sentBy != NONE;
         }
     }
 

@@ -96,7 +96,7 @@ public final class StalenessChecker implements Checker, TellsVacuity {
             Freshness freshness = new Freshness();
             VersionSearch.Steps steps = new VersionSearch.Steps(STEPS_MAX);
             List<Verdict> verdicts = new ArrayList<>();
-            Versions most = new Versions(1, 1);
+            Versions max = new Versions(1, 1);
             for (Map.Entry<String, List<Operation>> object : objects.entrySet()) {
                 Clusters clusters = new Clusters(Operations.of(object.getValue()), register);
                 if (clusters.unexplained != Clusters.NONE) {
@@ -105,12 +105,12 @@ public final class StalenessChecker implements Checker, TellsVacuity {
                 }
                 Lag lag = Lag.of(clusters, allowed, steps);
                 verdicts.add(lag.verdict(object.getKey(), allowed));
-                most = most.or(lag.versions());
+                max = max.or(lag.versions());
                 freshness.add(clusters);
             }
             details.put("keys", objects.size());
-            details.put("k", most.toString());
-            freshness.tell(details);
+            details.put("k", max.toString());
+            freshness.addDetails(details);
             return new Finding(name(), verdicts.isEmpty() ? Verdict.valid() : Verdict.compose(verdicts), details);
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), details);

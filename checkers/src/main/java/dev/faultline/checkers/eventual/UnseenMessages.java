@@ -27,7 +27,7 @@ final class UnseenMessages {
             int polledAt = drained.applyAsInt(log.key);
             for (Message message : log.messages()) {
                 acknowledged += message.acknowledged ? 1 : 0;
-                if (message.acknowledged && message.shownBy == PartitionLog.NOBODY) {
+                if (message.acknowledged && message.shownBy == PartitionLog.NONE) {
                     unseen++;
                     if (operations.get(message.sentBy).completedRank() < polledAt && overdue++ < NAMED_MAX) {
                         named.add(Edn.print(message.value) + " of key " + Edn.print(log.key));
@@ -38,7 +38,7 @@ final class UnseenMessages {
     }
 
     /** Why a history without anomalies is not VALID. */
-    Optional<String> doubt() {
+    Optional<String> whyUnknown() {
         return overdue == 0
                 ? Optional.empty()
                 : Optional.of("unseen: " + neverPolled(overdue)

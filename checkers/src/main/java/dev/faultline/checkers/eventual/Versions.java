@@ -60,12 +60,12 @@ record Versions(int least, int most) {
     /** The k that suffices if the writes are ordered by their clusters' earliest completions. */
     private static int inOrder(Clusters clusters, int[] chunk) {
         int[] there = Arrays.stream(chunk).map(value -> clusters.there[value]).toArray();
-        int most = 1;
+        int max = 1;
         for (int i = 0; i < chunk.length; i++) {
             int until = -Arrays.binarySearch(there, clusters.needed[chunk[i]]) - 1;
-            most = Math.max(most, until - i);
+            max = Math.max(max, until - i);
         }
-        return most;
+        return max;
     }
 
     private static boolean isTwoAtomic(Clusters clusters, int[] chunk) {

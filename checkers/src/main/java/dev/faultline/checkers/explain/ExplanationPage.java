@@ -46,7 +46,7 @@ public final class ExplanationPage {
                 .flatMap(List::stream)
                 .forEach(op -> byRank.put(op.invokedRank(), op));
         Scene scene = Scene.of(List.copyOf(byRank.values()), witness.core(), bands);
-        long misfit = witness.misfit().invokedRank();
+        long badOp = witness.misfit().invokedRank();
         List<Long> core = Evidence.ranks(witness.core());
 
         List<String> words =
@@ -58,15 +58,15 @@ public final class ExplanationPage {
         List<Fold> folds = new ArrayList<>(List.of(Fold.of("In the checker’s words", words)));
         folds.add(CitedPicture.list(
                 scene,
-                core.stream().map(id -> new Citation(id, "", id == misfit)).toList(),
+                core.stream().map(id -> new Citation(id, "", id == badOp)).toList(),
                 Map.of()));
-        explanation.finalPaths().forEach(path -> folds.add(order(scene, path, misfit)));
-        Picture picture = new OrderPicture(scene, witness.key(), misfit)
+        explanation.finalPaths().forEach(path -> folds.add(order(scene, path, badOp)));
+        Picture picture = new OrderPicture(scene, witness.key(), badOp)
                 .of(core, witness.deadEnd(), List.of(explanation.coreSentence()));
         return PictureHtml.page("Not linearizable", List.of(picture.with(folds)));
     }
 
-    private static Fold order(Scene scene, FinalPath path, long misfit) {
+    private static Fold order(Scene scene, FinalPath path, long badOp) {
         List<Line> lines = new ArrayList<>();
         if (path.skipped() > 0) {
             lines.add(Line.of(
@@ -75,7 +75,7 @@ public final class ExplanationPage {
         path.placed()
                 .forEach(step -> lines.add(
                         scene.line(step.operation().invokedRank(), "State after it: " + step.stateAfter(), false)));
-        lines.add(scene.line(misfit, path.deadEnd(), true));
+        lines.add(scene.line(badOp, path.deadEnd(), true));
         return new Fold("A longest valid order, which ends in " + path.state(), lines);
     }
 }

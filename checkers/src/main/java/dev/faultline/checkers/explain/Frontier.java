@@ -88,13 +88,13 @@ final class Frontier<S extends Model<S>> {
         }
         int mustEnd = firstEnd(placed);
         if (mustEnd == Operation.NEVER && state.step(witness.misfit()) instanceof Step.Illegal<S> refusal) {
-            tell(state, refusal);
+            addDeadEnd(state, refusal);
         }
         for (int op = 0; op < pool.size(); op++) {
             Operation operation = pool.get(op);
             if ((placed >>> op & 1) == 0
                     && operation.invokedRank() < mustEnd
-                    && !alikeBefore(op, placed)
+                    && !hasEarlierTwin(op, placed)
                     && state.step(operation) instanceof Step.Next<S> next) {
                 tail.add(new Placed(operation, next.state().describe()));
                 extend(placed | 1L << op, next.state());
@@ -104,7 +104,7 @@ final class Frontier<S extends Model<S>> {
     }
 
     /** Keeps the shortest order for each final state, because it uses no unnecessary open operations. */
-    private void tell(S state, Step.Illegal<S> refusal) {
+    private void addDeadEnd(S state, Step.Illegal<S> refusal) {
         FinalPath known = deadEnds.get(state);
         if (known == null ? deadEnds.size() < PATHS_MAX : known.placed().size() > tail.size()) {
             deadEnds.put(state, new FinalPath(skipped, stateBefore, tail, refusal.message()));
@@ -122,20 +122,20 @@ final class Frontier<S extends Model<S>> {
     }
 
     /** Equivalent open operations are interchangeable, so only the first unplaced one is tried. */
-    private boolean alikeBefore(int op, long placed) {
+    private boolean hasEarlierTwin(int op, long placed) {
         Operation operation = pool.get(op);
         if (operation.isOk()) {
             return false;
         }
         for (int other = 0; other < op; other++) {
-            if ((placed >>> other & 1) == 0 && isAlike(pool.get(other), operation)) {
+            if ((placed >>> other & 1) == 0 && isTwin(pool.get(other), operation)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isAlike(Operation first, Operation second) {
+    private static boolean isTwin(Operation first, Operation second) {
         return !first.isOk()
                 && first.function().equals(second.function())
                 && Objects.equals(first.value(), second.value());

@@ -42,7 +42,7 @@ final class Directory {
                     .operations
                     .add(operation);
         }
-        all.values().forEach(Directory::sort);
+        all.values().forEach(Directory::classify);
         return List.copyOf(all.values());
     }
 
@@ -62,7 +62,7 @@ final class Directory {
         return path.split("/", 2)[0];
     }
 
-    private void sort() {
+    private void classify() {
         List<Operation> possible = operations.stream()
                 .filter(operation -> operation.outcome() != Outcome.FAIL)
                 .toList();
@@ -179,7 +179,7 @@ final class Directory {
      * Why the directory's final state is unknown, if it is. Nodes that differ only in unacknowledged changes may still
      * converge.
      */
-    Optional<String> doubt() {
+    Optional<String> whyUnknown() {
         Map<String, Operation> last = new TreeMap<>();
         operations.stream()
                 .filter(operation -> operation.function().equals("inspect"))

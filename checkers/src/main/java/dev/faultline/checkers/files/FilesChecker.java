@@ -84,13 +84,13 @@ public final class FilesChecker implements Checker, TellsLosses {
         if (!breaches.isEmpty()) {
             return Verdict.invalid(new FilesWitness(breaches, losses));
         }
-        List<String> doubts = directories.stream()
-                .flatMap(directory -> directory.doubt().stream())
+        List<String> causes = directories.stream()
+                .flatMap(directory -> directory.whyUnknown().stream())
                 .toList();
-        return doubts.isEmpty()
+        return causes.isEmpty()
                 ? losses.verdict()
-                : Unknown.Kind.NO_FINAL_READ.because("the final state of " + doubts.size() + " of " + directories.size()
-                        + " directories is not known, first " + doubts.get(0));
+                : Unknown.Kind.NO_FINAL_READ.because("the final state of " + causes.size() + " of " + directories.size()
+                        + " directories is not known, first " + causes.get(0));
     }
 
     @Override
@@ -118,10 +118,10 @@ public final class FilesChecker implements Checker, TellsLosses {
         breaches.stream()
                 .filter(breach -> breach.kind() == Breach.Kind.LOST)
                 .forEach(breach -> lost.addAll(breach.against()));
-        List<Operation> told = directories.stream()
+        List<Operation> cited = directories.stream()
                 .flatMap(directory -> directory.acknowledged().filter(directory::inspectedAfter))
                 .sorted(Comparator.comparingInt(Operation::completedRank))
                 .toList();
-        return new Losses(told, told.stream().filter(lost::contains).toList());
+        return new Losses(cited, cited.stream().filter(lost::contains).toList());
     }
 }

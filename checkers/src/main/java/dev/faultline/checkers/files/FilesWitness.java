@@ -32,15 +32,15 @@ record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (Breach breach : firstOfEachKind()) {
-            story.add(counted(breach.kind()) + "; first" + at(breach.answer()) + ", " + who(breach.answer()) + " "
+            lines.add(counted(breach.kind()) + "; first" + at(breach.answer()) + ", " + who(breach.answer()) + " "
                     + breach.what());
             against(breach)
-                    .forEach(other -> story.add("but " + who(other) + (other.isOk() ? " had completed " : " had tried ")
+                    .forEach(other -> lines.add("but " + who(other) + (other.isOk() ? " had completed " : " had tried ")
                             + other.call() + at(other)));
         }
-        return story;
+        return lines;
     }
 
     @Override

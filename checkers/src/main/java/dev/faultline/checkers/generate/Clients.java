@@ -96,15 +96,15 @@ final class Clients {
         client.crashes = !plants && random.chance(settings.crashRate());
         invoked++;
         open++;
-        tell(client, EventType.INVOKE, call, call.argument);
+        emit(client, EventType.INVOKE, call, call.argument);
     }
 
     private void takeEffect(Client client, Call call) {
         SimulatedObject object = objects.get(client.key);
-        int fate = client.crashes ? random.below(3) : 0;
-        if (fate == 0 && !call.planted) {
+        int outcome = client.crashes ? random.below(3) : 0;
+        if (outcome == 0 && !call.planted) {
             object.apply(call);
-        } else if (fate == 1) {
+        } else if (outcome == 1) {
             if (late.size() == LATE_MAX) {
                 takeLate();
             }
@@ -123,12 +123,12 @@ final class Clients {
 
     private void complete(Client client, Call call) {
         if (client.crashes) {
-            tell(client, EventType.INFO, call, call.argument);
+            emit(client, EventType.INFO, call, call.argument);
             client.process += clients.length;
         } else if (call.refused) {
-            tell(client, EventType.FAIL, call, call.argument);
+            emit(client, EventType.FAIL, call, call.argument);
         } else {
-            tell(client, EventType.OK, call, call.result);
+            emit(client, EventType.OK, call, call.result);
             objects.get(client.key).acknowledged(call);
         }
         if (call == planting) {
@@ -138,7 +138,7 @@ final class Clients {
         open--;
     }
 
-    private void tell(Client client, EventType type, Call call, @Nullable Object value) {
+    private void emit(Client client, EventType type, Call call, @Nullable Object value) {
         Object shown = objects.size() == 1 ? value : Arrays.asList((long) client.key, value);
         sink.accept(new Event(
                 index++,

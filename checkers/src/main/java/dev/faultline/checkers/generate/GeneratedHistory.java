@@ -82,9 +82,9 @@ public record GeneratedHistory(
         this(object, operations, concurrency, keys, uniqueValues, crashRate, violation, seed, 0);
     }
 
-    private static void within(String name, int number, int least, int most) {
-        if (number < least || number > most) {
-            throw new IllegalArgumentException(name + ": " + least + " to " + most + ", not " + number);
+    private static void within(String name, int number, int min, int max) {
+        if (number < min || number > max) {
+            throw new IllegalArgumentException(name + ": " + min + " to " + max + ", not " + number);
         }
     }
 
@@ -141,15 +141,15 @@ public record GeneratedHistory(
 
     /** Passes the events to the consumer in order, with indices and times. */
     public void forEach(Consumer<Event> sink) {
-        List<SimulatedObject> made = new ArrayList<>();
+        List<SimulatedObject> created = new ArrayList<>();
         Function<Integer, SimulatedObject> transactions = TRANSACTIONS.get(object);
         for (int key = 0; key < keys; key++) {
-            made.add(
+            created.add(
                     transactions != null
                             ? transactions.apply(steps)
                             : Objects.requireNonNull(OBJECTS.get(object)).apply(uniqueValues));
         }
-        new Clients(this, made, sink).work();
+        new Clients(this, created, sink).work();
     }
 
     /** Generates the whole history in memory. */

@@ -3,7 +3,7 @@ package dev.faultline.checkers.generate;
 /** A counter that only grows, by one. */
 final class SimulatedCounter implements SimulatedObject {
     private long count;
-    private long told;
+    private long total;
 
     @Override
     public Call next(SplitMix random) {
@@ -21,7 +21,7 @@ final class SimulatedCounter implements SimulatedObject {
 
     @Override
     public void acknowledged(Call call) {
-        told += call.function.equals("increment") ? 1 : 0;
+        total += call.function.equals("increment") ? 1 : 0;
     }
 
     @Override
@@ -32,6 +32,6 @@ final class SimulatedCounter implements SimulatedObject {
     /** Reads a count that is lower than the number of acknowledged increments. */
     @Override
     public Call planted(int step, SplitMix random) {
-        return Call.answered("read", null, told - 1);
+        return Call.answered("read", null, total - 1);
     }
 }

@@ -31,7 +31,7 @@ final class SimulatedTransactions implements SimulatedObject {
 
     private final long[] keys;
     private final int[] writes;
-    private long keysMade;
+    private long keyCount;
     private long written;
 
     private SimulatedTransactions(boolean lists, int steps) {
@@ -41,7 +41,7 @@ final class SimulatedTransactions implements SimulatedObject {
         this.writes = new int[keys.length];
         this.write = Keyword.of(lists ? "append" : "w");
         for (int i = 0; i < keys.length; i++) {
-            keys[i] = keysMade++;
+            keys[i] = keyCount++;
         }
     }
 
@@ -55,20 +55,20 @@ final class SimulatedTransactions implements SimulatedObject {
 
     @Override
     public Call next(SplitMix random) {
-        List<Object> asked = new ArrayList<>();
+        List<Object> requests = new ArrayList<>();
         for (int left = steps == 0 ? 1 + random.below(STEPS_MAX) : steps; left > 0; left--) {
             int place = random.below(keys.length);
             if (random.below(2) == 0) {
-                asked.add(read(keys[place], null));
+                requests.add(read(keys[place], null));
                 continue;
             }
-            asked.add(List.of(write, keys[place], written++));
+            requests.add(List.of(write, keys[place], written++));
             if (++writes[place] == WRITES_MAX && steps == 0) {
-                keys[place] = keysMade++;
+                keys[place] = keyCount++;
                 writes[place] = 0;
             }
         }
-        return Call.of("txn", asked);
+        return Call.of("txn", requests);
     }
 
     private static List<@Nullable Object> read(long key, @Nullable Object found) {
@@ -104,8 +104,8 @@ final class SimulatedTransactions implements SimulatedObject {
     }
 
     private @Nullable Object found(long key) {
-        Object there = held.get(key);
-        return there == null && lists ? List.of() : there;
+        Object current = held.get(key);
+        return current == null && lists ? List.of() : current;
     }
 
     @Override

@@ -22,8 +22,8 @@ final class Answers {
      * Returns the value code of an ok operation's result, given the codes of its invocation and completion. A write
      * that completed without a value wrote its argument, not nil.
      */
-    static int result(String function, int asked, int answered) {
-        return answered == Values.NIL && GIVEN.contains(function) ? asked : answered;
+    static int result(String function, int argument, int answered) {
+        return answered == Values.NIL && GIVEN.contains(function) ? argument : answered;
     }
 
     /**
@@ -31,18 +31,18 @@ final class Answers {
      *
      * @throws IllegalArgumentException naming the first step that differs
      */
-    static void require(Values values, int asked, int answered) {
-        if (asked == answered || !Values.isVector(asked) || !Values.isVector(answered)) {
+    static void require(Values values, int argument, int answered) {
+        if (argument == answered || !Values.isVector(argument) || !Values.isVector(answered)) {
             return;
         }
-        int steps = values.length(asked);
+        int steps = values.length(argument);
         for (int i = 0; i < Math.max(1, steps); i++) {
-            if (steps == 0 || !isStep(values, values.element(asked, i))) {
+            if (steps == 0 || !isStep(values, values.element(argument, i))) {
                 return; // not a transaction
             }
         }
         for (int i = 0; i < steps; i++) {
-            int step = values.element(asked, i);
+            int step = values.element(argument, i);
             int answer = i < values.length(answered) ? values.element(answered, i) : Values.NIL;
             if (step != answer && !isAnswer(values, step, answer)) {
                 throw new IllegalArgumentException("expected :value to answer " + shown(values, step) + ", step "
@@ -65,9 +65,9 @@ final class Answers {
         if (!isStep(values, answer) || values.element(step, 1) != values.element(answer, 1)) {
             return false;
         }
-        String asked = name(values, step);
-        boolean same = asked.charAt(0) == name(values, answer).charAt(0); // :r and :read are one function
-        return same && (!ECHOED.contains(asked) || values.element(step, 2) == values.element(answer, 2));
+        String invoked = name(values, step);
+        boolean same = invoked.charAt(0) == name(values, answer).charAt(0); // :r and :read are one function
+        return same && (!ECHOED.contains(invoked) || values.element(step, 2) == values.element(answer, 2));
     }
 
     /** The function of a step, or an empty string if it has none. */

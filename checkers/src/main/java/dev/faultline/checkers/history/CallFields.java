@@ -91,10 +91,10 @@ final class CallFields {
     /** The fields of a map, those with rare names last. */
     private static List<Field> fieldsOf(String holder, Map<?, ?> map) {
         List<Field> all = new ArrayList<>(map.size());
-        int usual = 0;
+        int known = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Part.Name name = Part.name(entry.getKey());
-            all.add(name.isRare() ? all.size() : usual++, new Field(holder, entry.getKey(), name, entry.getValue()));
+            all.add(name.isRare() ? all.size() : known++, new Field(holder, entry.getKey(), name, entry.getValue()));
         }
         return all;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallRecord {
     /** Matches a result that is really an error message. */
-    private static final Pattern TROUBLE = Pattern.compile(
+    private static final Pattern FAILURE = Pattern.compile(
             "\\b(error|exception|time(d )?-?out|refused|unavailable|unreachable|reset|closed)\\b",
             Pattern.CASE_INSENSITIVE);
 
@@ -63,7 +63,7 @@ final class CallRecord {
         boolean besideValue = updates || (fields.get(Part.STATUS) == null && !CallWords.isZero(fields.get(Part.VALUE)));
         if (besideValue && result != null && CallWords.isStatus(result) && !result.equals(given())) {
             fields.move(Part.RESULT, Part.STATUS);
-        } else if (updates && result instanceof String text && !isTrouble() && !text.equals(given())) {
+        } else if (updates && result instanceof String text && !isFailure() && !text.equals(given())) {
             fields.ignore(Part.RESULT);
         }
         if (reads || updates) { // Whether a commit matters for a single call depends on the system.
@@ -143,18 +143,18 @@ final class CallRecord {
                     : answered && swaps() ? Outcome.FAIL : Outcome.INFO;
         }
         boolean doubtful = stated == null && !is(Part.OK, true) && (error() != null || !returned);
-        return doubtful || isTrouble() ? Outcome.INFO : isRefused() ? Outcome.FAIL : Outcome.OK;
+        return doubtful || isFailure() ? Outcome.INFO : isRefused() ? Outcome.FAIL : Outcome.OK;
     }
 
     private boolean is(Part flag, boolean value) {
         return Boolean.valueOf(value).equals(fields.get(flag));
     }
 
-    private boolean isTrouble() {
+    private boolean isFailure() {
         return CallWords.isUpdate(function)
                 && fields.get(Part.RESULT) instanceof String text
                 && !text.equals(given())
-                && TROUBLE.matcher(text).find();
+                && FAILURE.matcher(text).find();
     }
 
     /** Whether the response says that the update was not applied, as for a failed compare-and-set. */
@@ -231,7 +231,7 @@ final class CallRecord {
 
     /** The invocation's value. */
     @Nullable
-    Object asked() {
+    Object argument() {
         if (etcd != null) {
             return etcd.asked();
         }
@@ -266,7 +266,7 @@ final class CallRecord {
         }
         Object result = fields.get(Part.RESULT);
         return result == null || (CallWords.isUpdate(function) && !CallFields.isWatchedWrite(result))
-                ? asked()
+                ? argument()
                 : result;
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * calls do not cause this split, because a lock belongs to the client, whichever thread acquired it.
  */
 final class Calls {
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
     private static final Set<String> LOCKS = Set.of("acquire", "release", "lock", "unlock");
 
     /** The limit on collected field names, which is more than a report shows. */
@@ -46,7 +46,7 @@ final class Calls {
     private final CallTimes times = new CallTimes();
     private final IntArrayList processes = new IntArrayList();
     private final IntArrayList functions = new IntArrayList();
-    private final IntArrayList asked = new IntArrayList();
+    private final IntArrayList arguments = new IntArrayList();
     private final IntArrayList answered = new IntArrayList();
     private final IntArrayList outcomes = new IntArrayList();
     private final IntArrayList details = new IntArrayList();
@@ -65,7 +65,7 @@ final class Calls {
     private int[] invocations = {};
 
     /** The call of each event. */
-    private final IntArrayList told = new IntArrayList();
+    private final IntArrayList emitted = new IntArrayList();
 
     Calls(HistoryBuilder builder, Spelling spelling) {
         this.builder = builder;
@@ -109,7 +109,7 @@ final class Calls {
         functions.add(builder.function(function));
         lines.add(line);
         columns.add(column);
-        for (IntArrayList list : List.of(outcomes, asked, answered, details, completionDetails)) {
+        for (IntArrayList list : List.of(outcomes, arguments, answered, details, completionDetails)) {
             list.add(0);
         }
         if (isOfClient(index)) {
@@ -130,16 +130,16 @@ final class Calls {
     private void interpret(int index, CallRecord call, boolean returned) {
         ProcessId process = builder.processes().id(processes.getInt(index));
         String function = call.function();
-        Event asks = new Event(-1, EventType.INVOKE, process, function, call.asked(), -1, null, call.extra());
+        Event invocation = new Event(-1, EventType.INVOKE, process, function, call.argument(), -1, null, call.extra());
         Outcome outcome = call.outcome(returned);
         boolean failedTake =
                 returned && outcome != Outcome.OK && CallWords.isRead(function) && !CallWords.isGet(function);
         Object error = failedTake && call.error() == null ? call.excuse() : call.error();
-        Event answers = new Event(-1, EventType.OK, process, function, call.answered(), -1, error, asks.extra());
+        Event answers = new Event(-1, EventType.OK, process, function, call.answered(), -1, error, invocation.extra());
         outcomes.set(index, outcome.ordinal());
-        asked.set(index, builder.values().of(asks.value()));
+        arguments.set(index, builder.values().of(invocation.value()));
         answered.set(index, builder.values().of(answers.value()));
-        details.set(index, builder.details().number(asks, builder.values()));
+        details.set(index, builder.details().number(invocation, builder.values()));
         completionDetails.set(index, builder.details().number(answers, builder.values()));
         if (!isOfClient(index)) {
             return;
@@ -159,7 +159,7 @@ final class Calls {
             try {
                 RecorderHabits.Reading reading = habits.read(record, Outcome.values()[outcomes.getInt(call)]);
                 outcomes.set((int) call, reading.outcome().ordinal());
-                asked.set((int) call, builder.values().of(Edn.normal(reading.asked())));
+                arguments.set((int) call, builder.values().of(Edn.normal(reading.asked())));
                 answered.set((int) call, builder.values().of(Edn.normal(reading.answered())));
                 if (habits.ignoresResult(record)) {
                     ignored.merge(record.fields().path(Part.RESULT), call, Math::min);
@@ -194,7 +194,7 @@ final class Calls {
      *
      * @throws HistoryFormatException if a call ends before it starts, or its result does not match its request
      */
-    void tell(String file) {
+    void emit(String file) {
         for (Wrapped record : wrapped) {
             try {
                 interpret(record.call, new CallRecord(record.map, spelling, habits.written()), record.returned);
@@ -227,7 +227,7 @@ final class Calls {
                 followOn(events, from, to);
             }
             for (int i = from; i < to; i++) {
-                tell(file, events[i]);
+                emit(file, events[i]);
             }
             from = to;
         }
@@ -292,11 +292,11 @@ final class Calls {
         IntArrays.mergeSort(
                 order,
                 (a, b) -> starts[a] == starts[b] ? Long.compare(ends[a], ends[b]) : Long.compare(starts[a], starts[b]));
-        int most = 0;
+        int max = 0;
         for (int call : order) {
-            most = Math.max(most, processes.getInt(call));
+            max = Math.max(max, processes.getInt(call));
         }
-        long[] busyUntil = new long[most + 1];
+        long[] busyUntil = new long[max + 1];
         boolean[] overlaps = new boolean[busyUntil.length];
         for (int call : order) {
             int process = processes.getInt(call);
@@ -314,7 +314,7 @@ final class Calls {
         for (int call = 0; call < size(); call++) {
             int process = processes.getInt(call);
             if (overlaps[process] && builder.processes().isClient(process)) {
-                processes.set(call, builder.processes().number(own(process, call, most == 0)));
+                processes.set(call, builder.processes().number(own(process, call, max == 0)));
             }
         }
     }
@@ -340,8 +340,8 @@ final class Calls {
         if (begun == from || begun == to) {
             return;
         }
-        int client = whoGoesOn(events, from, begun, to);
-        if (client == NOBODY) {
+        int client = continuingClient(events, from, begun, to);
+        if (client == NONE) {
             return;
         }
         List<Integer> before = new ArrayList<>();
@@ -368,7 +368,7 @@ final class Calls {
     }
 
     /** Returns the first process that completes one call and invokes another among these simultaneous events. */
-    private int whoGoesOn(int[] events, int from, int begun, int to) {
+    private int continuingClient(int[] events, int from, int begun, int to) {
         IntOpenHashSet beginning = new IntOpenHashSet();
         for (int i = from; i < begun; i++) {
             beginning.add(processes.getInt(events[i] >> 1));
@@ -379,22 +379,22 @@ final class Calls {
                 return processes.getInt(call);
             }
         }
-        return NOBODY;
+        return NONE;
     }
 
-    private void tell(String file, int event) {
+    private void emit(String file, int event) {
         int call = event >> 1;
         try {
             if ((event & 1) == 1) {
                 complete(call, ends[call] == CallTimes.NONE ? -1 : ends[call]);
                 return;
             }
-            told.add(call);
+            emitted.add(call);
             invocations[call] = builder.size();
             builder.invoke(
                     processes.getInt(call),
                     functions.getInt(call),
-                    asked.getInt(call),
+                    arguments.getInt(call),
                     starts[call],
                     details.getInt(call));
             if (isOpen(call)) {
@@ -406,16 +406,16 @@ final class Calls {
     }
 
     private void complete(int call, long time) {
-        told.add(call);
+        emitted.add(call);
         Outcome outcome = Outcome.values()[outcomes.getInt(call)];
-        int value = outcome == Outcome.OK ? answered.getInt(call) : asked.getInt(call);
+        int value = outcome == Outcome.OK ? answered.getInt(call) : arguments.getInt(call);
         builder.complete(
                 invocations[call], EventType.valueOf(outcome.name()), value, time, completionDetails.getInt(call));
     }
 
     /** Returns an exception for the record that produced the event of that rank. */
     HistoryFormatException wrongEvent(String file, int rank, String expectation) {
-        return wrong(file, told.getInt(rank), expectation);
+        return wrong(file, emitted.getInt(rank), expectation);
     }
 
     private HistoryFormatException wrong(String file, int call, String expectation) {

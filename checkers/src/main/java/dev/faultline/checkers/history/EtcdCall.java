@@ -42,46 +42,46 @@ record EtcdCall(
 
     private static EtcdCall range(Map<?, ?> range, Map<?, ?> response, @Nullable Outcome outcome) {
         boolean past = range.get("Revision") instanceof Long revision && revision != 0;
-        List<Object> asked = new ArrayList<>();
+        List<Object> steps = new ArrayList<>();
         List<Object> answered = new ArrayList<>();
-        read(range, response, asked, answered);
-        return new EtcdCall("txn", asked, answered, past ? Outcome.INFO : outcome);
+        read(range, response, steps, answered);
+        return new EtcdCall("txn", steps, answered, past ? Outcome.INFO : outcome);
     }
 
     private static EtcdCall transaction(Map<?, ?> request, Map<?, ?> response, @Nullable Outcome outcome) {
         boolean refused = Boolean.TRUE.equals(response.get("Failure"));
         List<?> operations = list(request.get(refused ? "OperationsOnFailure" : "OperationsOnSuccess"));
         List<?> results = list(response.get("Results"));
-        List<Object> asked = new ArrayList<>();
+        List<Object> steps = new ArrayList<>();
         List<Object> answered = new ArrayList<>();
         for (int i = 0; i < operations.size(); i++) {
             Map<?, ?> operation = map(operations.get(i));
             Map<?, ?> put = map(operation.get("Put"));
             if ("range-operation".equals(operation.get("Type"))) {
-                read(map(operation.get("Range")), map(i < results.size() ? results.get(i) : null), asked, answered);
+                read(map(operation.get("Range")), map(i < results.size() ? results.get(i) : null), steps, answered);
                 continue;
             }
             boolean puts = "put-operation".equals(operation.get("Type"));
             Object key = puts ? put.get("Key") : map(operation.get("Delete")).get("Key");
             List<?> write = Arrays.asList(WRITE, key, puts ? value(put) : null);
-            asked.add(write);
+            steps.add(write);
             answered.add(write);
         }
-        return new EtcdCall("txn", asked, answered, outcome);
+        return new EtcdCall("txn", steps, answered, outcome);
     }
 
     /** A read of one key, or of those that were found in a range. */
-    private static void read(Map<?, ?> range, Map<?, ?> response, List<Object> asked, List<Object> answered) {
+    private static void read(Map<?, ?> range, Map<?, ?> response, List<Object> steps, List<Object> answered) {
         List<?> found = list(response.get("KVs"));
         if (!isText(range.get("End"))) {
             Object key = range.get("Start");
-            asked.add(Arrays.asList(READ, key, null));
+            steps.add(Arrays.asList(READ, key, null));
             answered.add(Arrays.asList(READ, key, found.isEmpty() ? null : value(map(found.get(0)))));
             return;
         }
         for (Object one : found) {
             Object key = map(one).get("Key");
-            asked.add(Arrays.asList(READ, key, null));
+            steps.add(Arrays.asList(READ, key, null));
             answered.add(Arrays.asList(READ, key, value(map(one))));
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies a {@link Spelling} to the records of one file. */
 final class FieldMapping {
-    private static final Object NOWHERE = new Object();
+    private static final Object ABSENT = new Object();
 
     private final Spelling spelling;
     private final List<Part.Name> names = new ArrayList<>();
@@ -28,8 +28,8 @@ final class FieldMapping {
             if (field.getKey().equals(Spelling.ABSENT)) {
                 continue;
             }
-            Part meant = Part.of(field.getKey());
-            Part part = meant == Part.RETURN ? Part.END : meant;
+            Part meaning = Part.of(field.getKey());
+            Part part = meaning == Part.RETURN ? Part.END : meaning;
             String name = field.getValue();
             mapped.add(part);
             if (!name.isEmpty()) {
@@ -66,7 +66,7 @@ final class FieldMapping {
         Map<?, ?> rest = record;
         for (Part.Name name : names) {
             Object value = at(record, name.text());
-            if (value != NOWHERE) {
+            if (value != ABSENT) {
                 unseen.remove(name.text());
                 renamed.put(name, value);
                 rest = without(rest, name.text());
@@ -115,7 +115,7 @@ final class FieldMapping {
                 }
             }
         }
-        return NOWHERE;
+        return ABSENT;
     }
 
     /** Returns the map without the value at the path. If the path leads into a list, the whole list is removed. */

@@ -134,9 +134,9 @@ public final class HistoryBuilder {
 
     /** Requires that a completion matches its invocation. A completion without a function matches any function. */
     private void requireAnswer(int type, int process, int function, int value, int invocation) {
-        int asked = columns.function(invocation);
-        if (function != asked && !functions.get(function).isEmpty()) {
-            throw new IllegalArgumentException("expected :f to be " + ByteSource.shown(functions.get(asked))
+        int invoked = columns.function(invocation);
+        if (function != invoked && !functions.get(function).isEmpty()) {
+            throw new IllegalArgumentException("expected :f to be " + ByteSource.shown(functions.get(invoked))
                     + ", which process " + shown(process) + " had invoked (event " + invocation + "), not "
                     + ByteSource.shown(functions.get(function)));
         }

@@ -157,7 +157,7 @@ final class HistoryReader {
             if (!wasCutOff()) {
                 throw e;
             }
-            tellCalls();
+            emitCalls();
             String dropped = "line " + line + ": the last event is incomplete and was dropped";
             return new Recovered(finish(), Optional.of(dropped));
         }
@@ -207,7 +207,7 @@ final class HistoryReader {
             throw new HistoryFormatException(
                     source.file(), 1, 1, "expected some record to have the specified field \"" + unseen + "\"");
         }
-        tellCalls();
+        emitCalls();
     }
 
     private void readWrapped() throws IOException {
@@ -224,9 +224,9 @@ final class HistoryReader {
         }
     }
 
-    private void tellCalls() {
+    private void emitCalls() {
         if (calls != null) {
-            calls.tell(source.file());
+            calls.emit(source.file());
         }
     }
 

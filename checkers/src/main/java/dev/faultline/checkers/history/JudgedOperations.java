@@ -11,28 +11,28 @@ import org.jspecify.annotations.Nullable;
 final class JudgedOperations extends AbstractList<Operation> implements RandomAccess {
     private final History history;
     private final int[] invocations;
-    private final @Nullable Operation[] made;
+    private final @Nullable Operation[] cache;
     private @Nullable Operations columns;
 
     JudgedOperations(History history) {
         this.history = history;
         this.invocations = HistoryOperations.withoutFailed(history);
-        this.made = new Operation[invocations.length];
+        this.cache = new Operation[invocations.length];
     }
 
     @Override
     public Operation get(int number) {
-        Operation operation = made[number];
+        Operation operation = cache[number];
         if (operation == null) {
             operation = history.operation(invocations[number]);
-            made[number] = operation;
+            cache[number] = operation;
         }
         return operation;
     }
 
     @Override
     public int size() {
-        return made.length;
+        return cache.length;
     }
 
     /** The same operations in columns. */

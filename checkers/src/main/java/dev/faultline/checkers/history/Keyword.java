@@ -23,11 +23,11 @@ public record Keyword(String name) implements Comparable<Keyword> {
         if (shared != null) {
             return shared;
         }
-        Keyword made = new Keyword(name);
+        Keyword created = new Keyword(name);
         if (SHARED.size() < SHARED_MAX) {
-            SHARED.put(name, made);
+            SHARED.put(name, created);
         }
-        return made;
+        return created;
     }
 
     /** Returns the interned keyword of that name, or null. */

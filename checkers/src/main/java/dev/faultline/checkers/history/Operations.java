@@ -68,8 +68,8 @@ public final class Operations {
 
     /** Converts operations to columns. A list from {@link History#judged} needs no object per operation. */
     public static Operations of(List<Operation> operations) {
-        if (operations instanceof JudgedOperations judged) {
-            return judged.columns();
+        if (operations instanceof JudgedOperations checked) {
+            return checked.columns();
         }
         Columns columns = new Columns(operations.size());
         Values values = new Values();
@@ -89,7 +89,7 @@ public final class Operations {
         }
         List<Operation> originals = List.copyOf(operations);
         return new Operations(
-                columns, functionNumbers.things, new ValueTable(values, valueNumbers.codes()), originals, null);
+                columns, functionNumbers.items, new ValueTable(values, valueNumbers.codes()), originals, null);
     }
 
     public int size() {
@@ -224,14 +224,14 @@ public final class Operations {
 
     private static final class Numbering<T> {
         private final Object2IntOpenHashMap<T> numbers = new Object2IntOpenHashMap<>();
-        private final List<T> things = new ArrayList<>();
+        private final List<T> items = new ArrayList<>();
 
-        int of(T thing) {
-            numbers.defaultReturnValue(things.size());
-            int number = numbers.getInt(thing);
-            if (number == things.size()) {
-                numbers.put(thing, number);
-                things.add(thing);
+        int of(T item) {
+            numbers.defaultReturnValue(items.size());
+            int number = numbers.getInt(item);
+            if (number == items.size()) {
+                numbers.put(item, number);
+                items.add(item);
             }
             return number;
         }

@@ -103,7 +103,7 @@ enum Part {
             "request",
             START);
 
-    private static final Map<String, Part> USUAL = new HashMap<>();
+    private static final Map<String, Part> BY_ALIAS = new HashMap<>();
     private static final Map<String, Part> RARE = new HashMap<>();
 
     /** The limit on cached names, which is enough for any real history. */
@@ -113,8 +113,8 @@ enum Part {
 
     static {
         for (Part part : values()) {
-            for (String name : part.usual.split(" ", -1)) {
-                USUAL.put(name, part);
+            for (String name : part.aliases.split(" ", -1)) {
+                BY_ALIAS.put(name, part);
             }
             for (String name : part.rare.split(" ", -1)) {
                 RARE.put(name, part);
@@ -124,12 +124,12 @@ enum Part {
     }
 
     /** Space-separated names. */
-    private final String usual;
+    private final String aliases;
 
     private final String rare;
 
-    Part(String usual, String rare) {
-        this.usual = usual;
+    Part(String aliases, String rare) {
+        this.aliases = aliases;
         this.rare = rare;
     }
 
@@ -180,7 +180,7 @@ enum Part {
 
     private static Name find(String text) {
         String letters = letters(text);
-        Part part = USUAL.getOrDefault(letters, RARE.get(letters));
+        Part part = BY_ALIAS.getOrDefault(letters, RARE.get(letters));
         Name name = part == null ? timed(text, letters, 0) : new Name(text, part, 0, RARE.containsKey(letters));
         for (String beginning : new String[] {"t", "ts", "time"}) { // t_start
             if (name.part == null && letters.startsWith(beginning)) {
@@ -198,7 +198,7 @@ enum Part {
             }
             String stem = letters.substring(0, letters.length() - ending.length());
             long unit = nanos == 0 ? nanos(ending) : nanos;
-            Part part = USUAL.getOrDefault(stem, RARE.get(stem));
+            Part part = BY_ALIAS.getOrDefault(stem, RARE.get(stem));
             // A bare s is a unit in start_s, and a plural in calls.
             if (ending.equals("s") && !text.matches(".*([^\\p{L}]s|S)")) {
                 continue;

@@ -43,7 +43,7 @@ final class Partition {
     static Map<@Nullable Object, Operations> byValueTuple(Operations whole) {
         Partition partition = new Partition(nested(whole));
         for (int op = 0; op < whole.size(); op++) {
-            partition.takeTupleApart(op);
+            partition.splitTuple(op);
         }
         return partition.split(true);
     }
@@ -89,7 +89,7 @@ final class Partition {
         return whole.values().code(columns.results()[op]);
     }
 
-    private void takeTupleApart(int op) {
+    private void splitTuple(int op) {
         int argument = requirePair(op, argument(op));
         int key = values.first(argument);
         arguments[op] = values.second(argument);

@@ -153,12 +153,12 @@ final class RecorderHabits {
             return readCas(call, outcome);
         }
         if (!CallWords.isGet(call.function())) { // It wrote false and returned false.
-            return new Reading(updatesReturnFlags ? Outcome.INFO : outcome, call.asked(), call.answered());
+            return new Reading(updatesReturnFlags ? Outcome.INFO : outcome, call.argument(), call.answered());
         }
-        Reading reading = outcome == Outcome.OK ? readGet(call) : new Reading(outcome, call.asked(), null);
+        Reading reading = outcome == Outcome.OK ? readGet(call) : new Reading(outcome, call.argument(), null);
         String excuse = reading.outcome() == Outcome.OK ? null : call.excuse();
         if (excuse != null && spelling.meansAbsent(excuse)) {
-            return new Reading(Outcome.OK, call.asked(), call.answer(null));
+            return new Reading(Outcome.OK, call.argument(), call.answer(null));
         }
         if (excuse != null && !CallWords.isOutage(excuse)) {
             excuses.merge(excuse, 1, Integer::sum);
@@ -180,11 +180,12 @@ final class RecorderHabits {
 
     private Reading readCas(CallRecord call, Outcome outcome) {
         boolean omitsExpected = statesExpected && !call.fields().has(Part.OLD) && !(call.given() instanceof List);
-        Object asked = omitsExpected ? Arrays.asList(null, call.replacement()) : call.asked();
+        Object argument = omitsExpected ? Arrays.asList(null, call.replacement()) : call.argument();
         if (outcome == Outcome.OK && hasOpenResult(call) && casReturnsCounts()) {
-            return new Reading(CallWords.isZero(call.fields().get(Part.RESULT)) ? Outcome.FAIL : outcome, asked, asked);
+            return new Reading(
+                    CallWords.isZero(call.fields().get(Part.RESULT)) ? Outcome.FAIL : outcome, argument, argument);
         }
-        return new Reading(statesSwapped && !saysSwapped(call.fields()) ? Outcome.INFO : outcome, asked, asked);
+        return new Reading(statesSwapped && !saysSwapped(call.fields()) ? Outcome.INFO : outcome, argument, argument);
     }
 
     private Reading readGet(CallRecord call) {
@@ -198,11 +199,11 @@ final class RecorderHabits {
         }
         if (isStatus(found)) {
             Outcome stated = CallWords.saysAbsent(found) ? Outcome.OK : CallWords.outcome(found);
-            return new Reading(stated == null ? Outcome.INFO : stated, call.asked(), call.answer(null));
+            return new Reading(stated == null ? Outcome.INFO : stated, call.argument(), call.answer(null));
         }
         boolean saysFound = Boolean.TRUE.equals(fields.get(Part.FOUND)) || CallWords.saysFound(fields.get(Part.STATUS));
         if (found != null || (isStated && !saysFound)) {
-            return new Reading(Outcome.OK, call.asked(), call.answer(found));
+            return new Reading(Outcome.OK, call.argument(), call.answer(found));
         }
         List<String> suspects =
                 call.ignored().stream().filter(name -> !harmless.contains(name)).toList();
@@ -212,7 +213,7 @@ final class RecorderHabits {
                     + ByteSource.shown(String.join(", ", suspects)));
         }
         boolean isOmittedNil = othersHaveResults && suspects.isEmpty() && !writesZero && !saysFound;
-        return new Reading(isOmittedNil ? Outcome.OK : Outcome.INFO, call.asked(), call.answer(null));
+        return new Reading(isOmittedNil ? Outcome.OK : Outcome.INFO, call.argument(), call.answer(null));
     }
 
     private boolean isStatus(@Nullable Object result) {

@@ -22,15 +22,15 @@ final class Retelling {
      * @throws HistoryFormatException when a process invokes while its last operation is open, or completes none
      */
     static History of(List<Event> events) {
-        Retelling retelling = new Retelling();
-        events.forEach(retelling::add);
-        for (Map.Entry<Integer, IntArrayList> open : retelling.earlier.entrySet()) {
+        Retelling rebuilder = new Retelling();
+        events.forEach(rebuilder::add);
+        for (Map.Entry<Integer, IntArrayList> open : rebuilder.earlier.entrySet()) {
             if (!open.getValue().isEmpty()) {
-                throw retelling.wrong(retelling.builder.unfinished(
+                throw rebuilder.wrong(rebuilder.builder.unfinished(
                         open.getKey(), open.getValue().getInt(0)));
             }
         }
-        return retelling.builder.build();
+        return rebuilder.builder.build();
     }
 
     private void add(Event event) {

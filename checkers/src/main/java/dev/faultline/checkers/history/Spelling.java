@@ -73,15 +73,15 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
             }
             lowered.put(EventCodec.word(function.getKey()), function.getValue().strip());
         }
-        Map<String, String> meant = new LinkedHashMap<>();
+        Map<String, String> mapping = new LinkedHashMap<>();
         statuses.forEach((recorded, status) -> {
             if (!STATUSES.contains(status)) {
                 throw new IllegalArgumentException("status: \"" + recorded + "\" must stand for one of "
                         + String.join(", ", STATUSES) + ", not \"" + status + "\"");
             }
-            meant.put(EventCodec.word(recorded), status);
+            mapping.put(EventCodec.word(recorded), status);
         });
-        statuses = Collections.unmodifiableMap(meant);
+        statuses = Collections.unmodifiableMap(mapping);
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
         functions = Collections.unmodifiableMap(lowered);
     }
@@ -112,20 +112,20 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
     Object status(@Nullable Part part, @Nullable Object recorded) {
         boolean isStatus =
                 part == Part.STATUS || (part == Part.TYPE && !functions.containsKey(EventCodec.word(recorded)));
-        String meant = isStatus ? statuses.get(EventCodec.word(recorded)) : null;
+        String mapped = isStatus ? statuses.get(EventCodec.word(recorded)) : null;
         if (isStatus
-                && meant == null
+                && mapped == null
                 && recorded instanceof String text
                 && CallFields.STATUS_LINE.matcher(text).matches()) {
-            meant = statuses.get(text.substring(0, 3));
+            mapped = statuses.get(text.substring(0, 3));
         }
-        return meant == null ? recorded : meant;
+        return mapped == null ? recorded : mapped;
     }
 
     /** The function that a name or number in the file stands for. */
     @Nullable
     Object function(@Nullable Object recorded) {
-        String meant = functions.isEmpty() ? null : functions.get(EventCodec.word(recorded));
-        return meant == null ? recorded : meant;
+        String mapped = functions.isEmpty() ? null : functions.get(EventCodec.word(recorded));
+        return mapped == null ? recorded : mapped;
     }
 }

@@ -40,7 +40,7 @@ public final class Transactions {
     private final int[] firsts;
     private final byte[] kinds;
     private final int[] keys;
-    private final int[] things;
+    private final int[] operands;
     private final CodeNumbers keyNumbers = new CodeNumbers();
     private final int[] keyCodes;
     private final int[] writes;
@@ -67,7 +67,7 @@ public final class Transactions {
         int steps = firsts[codes.length];
         this.kinds = new byte[steps];
         this.keys = new int[steps];
-        this.things = new int[steps];
+        this.operands = new int[steps];
         for (int transaction = 0; withSteps && transaction < codes.length; transaction++) {
             if (!known[history.rows().function(invocations[transaction])]) {
                 throw new MalformedOperation(operation(transaction) + ": expected txn");
@@ -152,18 +152,18 @@ public final class Transactions {
                 throw malformed(transaction);
             }
             int kind = function(values.element(step, 0));
-            int thing = values.element(step, 2);
-            if (kind == NO_STEP || (kind == APPEND && thing == Values.NIL)) {
+            int operand = values.element(step, 2);
+            if (kind == NO_STEP || (kind == APPEND && operand == Values.NIL)) {
                 throw malformed(transaction);
             }
             if (kind == READ && outcome(transaction) != Outcome.OK) {
                 kind = ASKED;
-            } else if (kind == READ && lists && !isList(thing)) {
+            } else if (kind == READ && lists && !isList(operand)) {
                 throw malformed(transaction);
             }
             kinds[firsts[transaction] + i] = (byte) kind;
             keys[firsts[transaction] + i] = keyNumbers.of(values.element(step, 1));
-            things[firsts[transaction] + i] = thing;
+            operands[firsts[transaction] + i] = operand;
         }
     }
 
@@ -188,11 +188,11 @@ public final class Transactions {
     }
 
     /** A list that was never appended to reads as nil. */
-    private boolean isList(int thing) {
-        if (thing == Values.NIL) {
+    private boolean isList(int operand) {
+        if (operand == Values.NIL) {
             return true;
         }
-        return Values.isVector(thing) && !values.contains(thing, Values.NIL);
+        return Values.isVector(operand) && !values.contains(operand, Values.NIL);
     }
 
     private MalformedOperation malformed(int transaction) {
@@ -237,7 +237,7 @@ public final class Transactions {
 
     /** The element that is appended, the list that was read, or a register's value. */
     public int thing(int step) {
-        return things[step];
+        return operands[step];
     }
 
     /** The length of a list that was read. */
@@ -298,10 +298,10 @@ public final class Transactions {
     }
 
     /** An element, a list or a register's value, as EDN. */
-    public String shown(int thing) {
-        if (thing == Values.NIL) {
+    public String shown(int operand) {
+        if (operand == Values.NIL) {
             return lists ? "[]" : "nil";
         }
-        return Edn.print(Objects.requireNonNull(values.value(thing)));
+        return Edn.print(Objects.requireNonNull(values.value(operand)));
     }
 }

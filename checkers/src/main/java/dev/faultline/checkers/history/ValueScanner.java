@@ -107,13 +107,13 @@ final class ValueScanner {
         if (to >= source.limit) {
             return NO;
         }
-        Object made = b[from] == ':'
+        Object parsed = b[from] == ':'
                 ? keyword(b, from + 1, to)
                 : new String(b, from + 1, to - from - 2, StandardCharsets.UTF_8);
-        if (made == null || (made instanceof Keyword keyword && isReserved(keyword.name()))) {
+        if (parsed == null || (parsed instanceof Keyword keyword && isReserved(keyword.name()))) {
             return NO;
         }
-        int atom = values.of(made);
+        int atom = values.of(parsed);
         atoms.put(b, from, to, atom);
         return atom;
     }

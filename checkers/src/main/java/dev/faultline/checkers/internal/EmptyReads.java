@@ -89,8 +89,8 @@ public record EmptyReads(@Nullable Object initial) {
 
     /** A read of one of several keys is invoked with {@code [key nil]}, and returns {@code [key value]}. */
     private static @Nullable Object withoutKey(Operation read) {
-        return read.argument() instanceof List<?> asked
-                        && asked.size() == 2
+        return read.argument() instanceof List<?> request
+                        && request.size() == 2
                         && read.result() instanceof List<?> pair
                         && pair.size() == 2
                 ? pair.get(1)

@@ -68,7 +68,7 @@ public record ExtendedChecker(Checker base, BiFunction<History, Finding, Finding
 
     @Override
     public Optional<String> vacuity(History history) {
-        Optional<String> ofBase = base instanceof TellsVacuity tells ? tells.vacuity(history) : Optional.empty();
+        Optional<String> ofBase = base instanceof TellsVacuity source ? source.vacuity(history) : Optional.empty();
         return ofBase.or(() -> evidence.vacuity(history));
     }
 }

@@ -119,20 +119,20 @@ public final class OptionValues {
      * character twice.
      */
     public static int distance(String a, String b) {
-        int[][] least = new int[a.length() + 1][b.length() + 1];
+        int[][] distance = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {
                 if (i == 0 || j == 0) {
-                    least[i][j] = i + j;
+                    distance[i][j] = i + j;
                     continue;
                 }
-                int substituted = least[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                least[i][j] = Math.min(substituted, Math.min(least[i - 1][j], least[i][j - 1]) + 1);
+                int substituted = distance[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                distance[i][j] = Math.min(substituted, Math.min(distance[i - 1][j], distance[i][j - 1]) + 1);
                 if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    least[i][j] = Math.min(least[i][j], least[i - 2][j - 2] + 1);
+                    distance[i][j] = Math.min(distance[i][j], distance[i - 2][j - 2] + 1);
                 }
             }
         }
-        return least[a.length()][b.length()];
+        return distance[a.length()][b.length()];
     }
 }

@@ -232,7 +232,7 @@ final class Contents {
     }
 
     /** Whether the value is certainly present in at least one slot. */
-    boolean isThere(int value) {
+    boolean isPresent(int value) {
         return puts[value] != NONE && from[value] < until[value];
     }
 

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
     /** The budgets of one check and of all checks, as multiples of the original check's cost and in steps. */
-    private static final long CHECKS_PER_QUESTION = 1;
+    private static final long CHECKS_PER_QUERY = 1;
 
-    private static final long STEPS_PER_QUESTION = 200_000;
+    private static final long STEPS_PER_QUERY = 200_000;
     private static final long CHECKS_IN_ALL = 2;
     private static final long STEPS_IN_ALL = 1_500_000;
 
     /** Longer histories get a smaller budget, because a step slows down with each kind of crashed operation. */
-    private static final int SEARCHED_WELL = 5000;
+    private static final int MANY_OPERATIONS = 5000;
 
     /** The number of fast-path checks that the budget always covers. */
     private static final int QUICK_QUESTIONS = 20;
@@ -76,7 +76,7 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
         private final boolean[] leftOut;
 
         private final Decider<S> decider;
-        private final long stepsPerQuestion;
+        private final long stepsPerQuery;
         private long stepsLeft;
         private boolean answered = true;
 
@@ -90,10 +90,10 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
             this.leftOut = new boolean[operations.size()];
             Decider<S> all = violation.decider();
             boolean quick = !all.paths().isEmpty();
-            boolean many = operations.size() > SEARCHED_WELL;
+            boolean many = operations.size() > MANY_OPERATIONS;
             this.decider = quick && many ? new Decider<>(all.model(), all.budget(), all.paths(), false) : all;
-            long scale = Math.max(1, operations.size() / SEARCHED_WELL);
-            this.stepsPerQuestion = Math.max(STEPS_PER_QUESTION, CHECKS_PER_QUESTION * violation.steps()) / scale;
+            long scale = Math.max(1, operations.size() / MANY_OPERATIONS);
+            this.stepsPerQuery = Math.max(STEPS_PER_QUERY, CHECKS_PER_QUERY * violation.steps()) / scale;
             this.stepsLeft = quick
                     ? Math.max(STEPS_IN_ALL, 2L * QUICK_QUESTIONS * operations.size())
                     : Math.max(STEPS_IN_ALL, CHECKS_IN_ALL * violation.steps()) / scale;
@@ -109,9 +109,9 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
                 core = withoutKinds(core, Operation::function);
                 core = withoutKinds(core, operation -> List.of(operation.function(), Edn.print(operation.value())));
             }
-            leaveOutWhatCannotMatter(core);
+            dropIrrelevant(core);
             List<Integer> early = core.size() > MANY ? core.subList(LATEST, core.size()) : List.of();
-            core = joined(matter(early, false, core.subList(0, core.size() - early.size())), early);
+            core = joined(minimize(early, false, core.subList(0, core.size() - early.size())), early);
             boolean minimal = early.isEmpty() && (answered || eachMatters(core));
             Collections.sort(core);
             return new Core<>(core.stream().map(operations::get).toList(), minimal);
@@ -133,14 +133,14 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
          * operation is always kept.
          */
         private List<Integer> withoutKinds(List<Integer> completions, Function<Operation, Object> kind) {
-            int misfit = violation.misfit().invokedRank();
+            int badOp = violation.misfit().invokedRank();
             Map<Object, List<Integer>> kinds = completions.stream()
-                    .filter(op -> operations.get(op).invokedRank() != misfit)
+                    .filter(op -> operations.get(op).invokedRank() != badOp)
                     .collect(Collectors.groupingBy(
                             op -> kind.apply(operations.get(op)), LinkedHashMap::new, Collectors.toList()));
             List<Integer> left = completions;
-            for (List<Integer> alike : kinds.size() <= KINDS_MAX ? kinds.values() : List.<List<Integer>>of()) {
-                Set<Integer> forgotten = new HashSet<>(alike);
+            for (List<Integer> group : kinds.size() <= KINDS_MAX ? kinds.values() : List.<List<Integer>>of()) {
+                Set<Integer> forgotten = new HashSet<>(group);
                 List<Integer> others =
                         left.stream().filter(op -> !forgotten.contains(op)).toList();
                 left = isImpossible(others) ? others : left;
@@ -152,7 +152,7 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
          * Omits forgotten reads and, for single-value models, forgotten writes whose value no operation needs. They
          * cannot affect the result, and there may be very many.
          */
-        private void leaveOutWhatCannotMatter(List<Integer> completions) {
+        private void dropIrrelevant(List<Integer> completions) {
             Set<Integer> kept = new HashSet<>(completions);
             Set<@Nullable Object> wanted = new HashSet<>();
             boolean grew = violation.model() instanceof HoldsOneValue;
@@ -199,7 +199,7 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
          * The recursion of QuickXplain. Returns the candidates that are needed to conflict with {@code given}, assuming
          * that all of them together do. It prefers to forget earlier completions.
          */
-        private List<Integer> matter(List<Integer> given, boolean grown, List<Integer> candidates) {
+        private List<Integer> minimize(List<Integer> given, boolean grown, List<Integer> candidates) {
             if (grown && isImpossible(given)) {
                 return new ArrayList<>();
             }
@@ -212,8 +212,8 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
             }
             List<Integer> late = candidates.subList(0, candidates.size() / 2);
             List<Integer> early = candidates.subList(late.size(), candidates.size());
-            List<Integer> ofEarly = matter(joined(given, late), true, early);
-            List<Integer> ofLate = matter(joined(given, ofEarly), !ofEarly.isEmpty(), late);
+            List<Integer> ofEarly = minimize(joined(given, late), true, early);
+            List<Integer> ofLate = minimize(joined(given, ofEarly), !ofEarly.isEmpty(), late);
             return joined(ofLate, ofEarly);
         }
 
@@ -257,7 +257,7 @@ record Core<S extends Model<S>>(List<Operation> operations, boolean minimal) {
                 }
             }
             completions.forEach(op -> known[op] = false);
-            Budget within = decider.budget().atMost(Math.min(stepsPerQuestion, stepsLeft));
+            Budget within = decider.budget().atMost(Math.min(stepsPerQuery, stepsLeft));
             Search.Result result = decider.decide(Containers.withoutUnseenPuts(weaker, violation.model()), within)
                     .result();
             stepsLeft -= result.steps() + weaker.size();

@@ -51,7 +51,7 @@ final class CounterSweep implements FastPath {
                 reads[op] = seen;
             }
         }
-        return new Sweep(operations, increments, reads, counter.value()).judge();
+        return new Sweep(operations, increments, reads, counter.value()).decide();
     }
 
     private static boolean addsOne(Operations operations, int op) {
@@ -96,7 +96,7 @@ final class CounterSweep implements FastPath {
             this.completing = new int[moments.end()];
         }
 
-        Answer judge() {
+        Answer decide() {
             int[] events = new int[moments.end()];
             for (int op = 0; op < reads.length; op++) {
                 events[moments.invoked()[op]] = op + 1;

@@ -36,7 +36,7 @@ final class ElementSpans implements FastPath {
     @Override
     public Answer decide(Operations operations, Model<?> model) {
         return model.equals(new ElementSet())
-                ? new Sweep(operations).judge()
+                ? new Sweep(operations).decide()
                 : new Answer.NotMine("the model is not an initially empty set");
     }
 
@@ -77,7 +77,7 @@ final class ElementSpans implements FastPath {
             return array;
         }
 
-        Answer judge() {
+        Answer decide() {
             for (int op = 0; op < operations.size(); op++) {
                 String reason = read(op);
                 if (reason != null) {
@@ -124,7 +124,7 @@ final class ElementSpans implements FastPath {
                     return once(removals, element, op);
                 }
                 case "contains" -> {
-                    return ok ? look(op, value) : null;
+                    return ok ? scan(op, value) : null;
                 }
                 default -> {
                     return ok ? "it cannot check " + operations.operation(op) : null;
@@ -140,7 +140,7 @@ final class ElementSpans implements FastPath {
             return null;
         }
 
-        private @Nullable String look(int op, int value) {
+        private @Nullable String scan(int op, int value) {
             int element = parts.first(value);
             if (element == ValueParts.NO_PAIR || !(parts.second(value) instanceof Boolean found)) {
                 return "it cannot check " + operations.operation(op);

@@ -16,16 +16,16 @@ final class Emptiness {
         int end = contents.moments.end();
         int[] change = new int[end + 1];
         for (int value = 0; value < contents.puts.length; value++) {
-            if (contents.isThere(value)) {
+            if (contents.isPresent(value)) {
                 change[contents.from[value]]++;
                 change[contents.until[value]]--;
             }
         }
         int[] emptyBefore = new int[end + 1];
-        int there = 0;
+        int present = 0;
         for (int slot = 0; slot < end; slot++) {
-            there += change[slot];
-            emptyBefore[slot + 1] = emptyBefore[slot] + (there == 0 ? 1 : 0);
+            present += change[slot];
+            emptyBefore[slot + 1] = emptyBefore[slot] + (present == 0 ? 1 : 0);
         }
         for (int i = 0; i < contents.emptyCount(); i++) {
             int op = contents.empties[i];
@@ -41,7 +41,7 @@ final class Emptiness {
     private static Answer covered(Contents contents, int op, int low, int high) {
         IntArrayList near = new IntArrayList();
         for (int value = 0; value < contents.puts.length; value++) {
-            if (contents.isThere(value) && contents.from[value] < high && contents.until[value] > low) {
+            if (contents.isPresent(value) && contents.from[value] < high && contents.until[value] > low) {
                 near.add(value);
             }
         }

@@ -39,7 +39,7 @@ final class GrowingSet implements FastPath {
     @Override
     public Answer decide(Operations operations, Model<?> model) {
         return model.equals(new ElementSet())
-                ? new Line(operations).judge()
+                ? new Line(operations).decide()
                 : new Answer.NotMine("the model is not an initially empty set");
     }
 
@@ -68,7 +68,7 @@ final class GrowingSet implements FastPath {
             adds.defaultReturnValue(NONE);
         }
 
-        Answer judge() {
+        Answer decide() {
             for (int op = 0; op < places.length; op++) {
                 if (!isMine(op)) {
                     return new Answer.NotMine(

@@ -8,20 +8,20 @@ final class LayerTree {
     private final int leaves;
 
     /** For each node, the minimum count in its subtree, excluding the pending updates of its ancestors. */
-    private final int[] least;
+    private final int[] min;
 
     /** For each inner node, the pending update of its whole subtree. */
     private final int[] pending;
 
     LayerTree(int[] counts, int slots) {
         this.leaves = Integer.highestOneBit(Math.max(1, 2 * slots - 1));
-        this.least = new int[2 * leaves];
+        this.min = new int[2 * leaves];
         this.pending = new int[leaves];
         for (int slot = 0; slot < leaves; slot++) {
-            least[leaves + slot] = slot < slots ? counts[slot] : DONE;
+            min[leaves + slot] = slot < slots ? counts[slot] : DONE;
         }
         for (int node = leaves - 1; node > 0; node--) {
-            least[node] = Math.min(least[2 * node], least[2 * node + 1]);
+            min[node] = Math.min(min[2 * node], min[2 * node + 1]);
         }
     }
 
@@ -42,7 +42,7 @@ final class LayerTree {
     }
 
     private void lower(int node) {
-        least[node]--;
+        min[node]--;
         if (node < leaves) {
             pending[node]--;
         }
@@ -50,22 +50,22 @@ final class LayerTree {
 
     private void update(int start) {
         for (int node = start; node > 0; node /= 2) {
-            least[node] = Math.min(least[2 * node], least[2 * node + 1]) + pending[node];
+            min[node] = Math.min(min[2 * node], min[2 * node + 1]) + pending[node];
         }
     }
 
     /** Returns a slot whose count is zero and that was not returned before, or -1 if there is none. */
     int takeClear() {
-        if (least[1] != 0) {
+        if (min[1] != 0) {
             return -1;
         }
         int node = 1;
         int wanted = 0;
         while (node < leaves) {
             wanted -= pending[node];
-            node = least[2 * node] == wanted ? 2 * node : 2 * node + 1;
+            node = min[2 * node] == wanted ? 2 * node : 2 * node + 1;
         }
-        least[node] += DONE;
+        min[node] += DONE;
         update(node / 2);
         return node - leaves;
     }

@@ -148,14 +148,14 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
 
     @Override
     public Finding find(History history) {
-        List<Operation> operations = judged(history);
+        List<Operation> operations = checkedOps(history);
         try {
             requireKnownFunctions(operations);
             Map<@Nullable Object, List<Operation>> byKey = Keys.partition(history, operations, keyBy);
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("keys", byKey.size());
             details.put("operations", operations.size());
-            return new Finding(name(), judge(byKey, details), details);
+            return new Finding(name(), decide(byKey, details), details);
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
@@ -163,10 +163,10 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
 
     @Override
     public Optional<String> vacuity(History history) {
-        Refusable refusable = new Refusable(model, keyBy);
-        return refusable.any(judged(history))
+        Refusable vacuity = new Refusable(model, keyBy);
+        return vacuity.any(checkedOps(history))
                 ? Optional.empty()
-                : refusable.lacking(objects(history).values(), history.operations());
+                : vacuity.whatIsMissing(objects(history).values(), history.operations());
     }
 
     /**
@@ -176,7 +176,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
      * @throws MalformedOperation when one does not fit the model, or names no key
      */
     public Map<String, List<Operation>> objects(History history) {
-        List<Operation> operations = judged(history);
+        List<Operation> operations = checkedOps(history);
         requireKnownFunctions(operations);
         Map<String, List<Operation>> objects = new LinkedHashMap<>();
         Keys.partition(history, operations, keyBy)
@@ -184,7 +184,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
         return objects;
     }
 
-    private List<Operation> judged(History history) {
+    private List<Operation> checkedOps(History history) {
         List<Operation> operations = Observations.judged(history, model);
         return ignored.isEmpty()
                 ? operations
@@ -197,21 +197,21 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
         Set<String> known = model.functions();
         List<String> used = Operations.of(operations).functionTable();
         if (!known.isEmpty() && !known.containsAll(used)) {
-            Operation strange = operations.stream()
+            Operation unsupported = operations.stream()
                     .filter(operation -> !known.contains(operation.function()))
                     .findFirst()
                     .orElseThrow();
-            throw new MalformedOperation(strange + ": expected one of "
+            throw new MalformedOperation(unsupported + ": expected one of "
                     + String.join(", ", known.stream().sorted().toList()));
         }
     }
 
-    private Verdict judge(Map<@Nullable Object, List<Operation>> byKey, Map<String, Object> details) {
+    private Verdict decide(Map<@Nullable Object, List<Operation>> byKey, Map<String, Object> details) {
         Tally<S> tally = new Tally<>(
                 new Decider<>(model, budget, Algorithm.paths(algorithm), Algorithm.searches(algorithm)), detail, early);
         byKey.forEach((key, operations) -> tally.judge(keyBy.equals(KeyBy.NONE) ? null : Edn.print(key), operations));
         Verdict verdict = tally.verdict();
-        tally.tell(details);
+        tally.addDetails(details);
         return verdict;
     }
 }

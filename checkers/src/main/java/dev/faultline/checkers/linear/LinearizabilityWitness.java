@@ -43,13 +43,13 @@ public record LinearizabilityWitness(
         implements Witness {
 
     /** The number of operations to print. More would hide the important ones; {@link #core} has them all. */
-    private static final int OPERATIONS_TOLD = 8;
+    private static final int OPERATIONS_MAX = 8;
 
     /** Only the end of a longer order is exported. Its start is irrelevant, and may have a million operations. */
-    private static final int ORDER_TOLD = 10_000;
+    private static final int ORDER_MAX = 10_000;
 
     /** The maximum printed length of one operation, such as a read of a whole set. */
-    private static final int CHARACTERS_TOLD = 200;
+    private static final int CHARACTERS_MAX = 200;
 
     /** An operation in an order, and the state after it. */
     public record Placed(Operation operation, String stateAfter) {}
@@ -66,16 +66,16 @@ public record LinearizabilityWitness(
 
     @Override
     public String summary() {
-        String told = brief(misfit);
-        String reason = told.equals(misfit.toString()) ? "" : deadEnd + ": "; // the truncated value may hide it
-        return subject() + " is not linearizable: " + reason + told.replace("  ", " ") + " cannot be explained"
+        String text = brief(misfit);
+        String reason = text.equals(misfit.toString()) ? "" : deadEnd + ": "; // the truncated value may hide it
+        return subject() + " is not linearizable: " + reason + text.replace("  ", " ") + " cannot be explained"
                 + (others.isEmpty() ? "" : " (and " + others.size() + " more keys)");
     }
 
     /** Formats an operation, truncated to fit on one line. */
     static String brief(Operation operation) {
         String words = operation.toString();
-        return words.length() <= CHARACTERS_TOLD ? words : words.substring(0, CHARACTERS_TOLD) + "..";
+        return words.length() <= CHARACTERS_MAX ? words : words.substring(0, CHARACTERS_MAX) + "..";
     }
 
     private String subject() {
@@ -85,52 +85,52 @@ public record LinearizabilityWitness(
     /** The explanation: the non-linearizable operation, and the operations that contradict it. */
     @Override
     public String toString() {
-        StringBuilder story = new StringBuilder(subject()).append(" is not linearizable\n  ");
-        story.append(brief(misfit)).append(interval(misfit)).append('\n');
+        StringBuilder text = new StringBuilder(subject()).append(" is not linearizable\n  ");
+        text.append(brief(misfit)).append(interval(misfit)).append('\n');
         if (staleness != null && staleness.writer() == null && core.size() == 1) {
-            story.append("  but no operation had written ")
+            text.append("  but no operation had written ")
                     .append(Edn.print(staleness.needed()))
                     .append('.');
         } else if (staleness != null && staleness.newer() != null) {
-            tellNewer(story, staleness, staleness.newer());
+            appendNewer(text, staleness, staleness.newer());
         } else {
-            tellCore(story);
+            appendCore(text);
         }
         for (Other other : others) {
-            story.append("\n  also key ").append(other.key).append(": ").append(other.misfit);
+            text.append("\n  also key ").append(other.key).append(": ").append(other.misfit);
         }
-        return story.toString();
+        return text.toString();
     }
 
-    private static void tellNewer(StringBuilder story, Staleness stale, Operation newer) {
+    private static void appendNewer(StringBuilder text, Staleness stale, Operation newer) {
         String needed = Edn.print(stale.needed());
-        story.append("  but ").append(newer).append("  had completed");
+        text.append("  but ").append(newer).append("  had completed");
         if (newer.completedAt() >= 0) {
-            story.append(" at ").append(new Moment(newer.completedAt()));
+            text.append(" at ").append(new Moment(newer.completedAt()));
         }
         if (stale.newerByItsWriter()) {
-            story.append(", ")
+            text.append(", ")
                     .append(Edn.print(newer.value()))
                     .append(" was written after ")
                     .append(needed);
-            story.append(", and nothing wrote ").append(needed).append(" again.");
+            text.append(", and nothing wrote ").append(needed).append(" again.");
         } else {
-            story.append(", and nothing wrote ").append(needed).append(" after it.");
+            text.append(", and nothing wrote ").append(needed).append(" after it.");
         }
     }
 
-    private void tellCore(StringBuilder story) {
+    private void appendCore(StringBuilder text) {
         List<Operation> around = core.stream()
                 .filter(operation -> operation.invokedRank() != misfit.invokedRank())
                 .toList();
-        story.append("  but it fits in no valid order (").append(deadEnd).append(')');
-        story.append(around.isEmpty() ? "." : " with");
-        int hidden = Math.max(0, around.size() - OPERATIONS_TOLD);
+        text.append("  but it fits in no valid order (").append(deadEnd).append(')');
+        text.append(around.isEmpty() ? "." : " with");
+        int hidden = Math.max(0, around.size() - OPERATIONS_MAX);
         if (hidden > 0) {
-            story.append(" these and ").append(hidden).append(" earlier ones");
+            text.append(" these and ").append(hidden).append(" earlier ones");
         }
         for (Operation operation : around.subList(hidden, around.size())) {
-            story.append("\n    ").append(brief(operation)).append(interval(operation));
+            text.append("\n    ").append(brief(operation)).append(interval(operation));
         }
     }
 
@@ -156,7 +156,7 @@ public record LinearizabilityWitness(
             data.put("because", because);
         }
         List<Object> order = new ArrayList<>();
-        int skipped = Math.max(0, longestOrder.size() - ORDER_TOLD);
+        int skipped = Math.max(0, longestOrder.size() - ORDER_MAX);
         for (Placed placed : longestOrder.subList(skipped, longestOrder.size())) {
             order.add(Map.of("operation", data(placed.operation), "stateAfter", placed.stateAfter));
         }

@@ -38,7 +38,7 @@ final class Memo {
     private final long bytesMax;
 
     /** The user's total memory limit, which error messages report. */
-    private final long bytesTold;
+    private final long bytesLimit;
 
     /** Hash table of entry numbers, plus one; zero is empty. */
     private int[] table = new int[1 << 10];
@@ -64,7 +64,7 @@ final class Memo {
     /** The number of vector comparisons, which dominate the cost when many operations crashed. */
     long comparisons;
 
-    Memo(int words, boolean writes, int classes, long bytesMax, long bytesTold) {
+    Memo(int words, boolean writes, int classes, long bytesMax, long bytesLimit) {
         this.words = words;
         this.blindWords = writes ? words : 0;
         this.classes = classes;
@@ -73,7 +73,7 @@ final class Memo {
         this.fresh = new int[firstCount + classes];
         this.key = new long[words];
         this.bytesMax = bytesMax;
-        this.bytesTold = bytesTold;
+        this.bytesLimit = bytesLimit;
     }
 
     long bytes() {
@@ -288,7 +288,7 @@ final class Memo {
 
     private void allow(long moreBytes) throws OutOfBudget {
         if (bytes() + moreBytes > bytesMax) {
-            throw new OutOfBudget(Cause.BYTES, "the search needs more than its " + bytesTold + " bytes");
+            throw new OutOfBudget(Cause.BYTES, "the search needs more than its " + bytesLimit + " bytes");
         }
     }
 }

@@ -55,10 +55,10 @@ public final class ModelTransitions<S extends Model<S>> implements Transitions {
 
     @Override
     public boolean areFew() {
-        long asked = 0;
+        long queries = 0;
         for (int state = 0; state < states.size(); state++) {
             for (int kind = 0; kind < samples.size(); kind++) {
-                if (asked++ == STEPS_TO_CLOSE) {
+                if (queries++ == STEPS_TO_CLOSE) {
                     return false;
                 }
                 step(state, kind);

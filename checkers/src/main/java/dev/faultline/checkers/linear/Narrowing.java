@@ -74,7 +74,7 @@ final class Narrowing {
         }
         for (long limit = steps + budget.steps(); steps < limit; width *= 2) {
             Window window = known.around(rank, width, end);
-            Search.Result result = ask(known, window, budget.atMost(limit - steps));
+            Search.Result result = search(known, window, budget.atMost(limit - steps));
             if (result instanceof Search.Impossible) {
                 List<Operation> clash = known.clash(shortest(known, window, budget));
                 return new Search.Impossible(steps, clash, "", rank);
@@ -87,18 +87,18 @@ final class Narrowing {
 
     private Window shortest(ValueParts known, Window impossible, Budget budget) {
         int[] ranks = known.completionsIn(impossible);
-        int last = bisect(-1, ranks.length - 1, to -> ask(known, new Window(ranks[0], ranks[to]), budget));
-        int first = bisect(last + 1, 0, from -> ask(known, new Window(ranks[from], ranks[last]), budget));
+        int last = bisect(-1, ranks.length - 1, to -> search(known, new Window(ranks[0], ranks[to]), budget));
+        int first = bisect(last + 1, 0, from -> search(known, new Window(ranks[from], ranks[last]), budget));
         return new Window(ranks[first], ranks[last]);
     }
 
     /** Finds by binary search the index closest to {@code other} whose window is known to be non-linearizable. */
-    private static int bisect(int other, int impossible, IntFunction<Search.Result> question) {
+    private static int bisect(int other, int impossible, IntFunction<Search.Result> query) {
         int good = other;
         int bad = impossible;
         while (Math.abs(bad - good) > 1) {
             int middle = (good + bad) / 2;
-            if (question.apply(middle) instanceof Search.Impossible) {
+            if (query.apply(middle) instanceof Search.Impossible) {
                 bad = middle;
             } else {
                 good = middle;
@@ -107,11 +107,11 @@ final class Narrowing {
         return bad;
     }
 
-    private Search.Result ask(ValueParts known, Window window, Budget budget) {
-        Portfolio question = new Portfolio(known.knowing(window), budget);
-        Search.Result result = question.run();
+    private Search.Result search(ValueParts known, Window window, Budget budget) {
+        Portfolio query = new Portfolio(known.knowing(window), budget);
+        Search.Result result = query.run();
         steps += result.steps() + known.size() / OPERATIONS_PER_STEP;
-        peakBytes = Math.max(peakBytes, question.peakBytes());
+        peakBytes = Math.max(peakBytes, query.peakBytes());
         return result;
     }
 }

@@ -13,9 +13,9 @@ final class Numbers<T> {
         numbers.defaultReturnValue(NONE);
     }
 
-    int of(@Nullable T thing) {
+    int of(@Nullable T item) {
         int fresh = numbers.size();
-        int known = numbers.putIfAbsent(thing, fresh);
+        int known = numbers.putIfAbsent(item, fresh);
         return known == NONE ? fresh : known;
     }
 

@@ -16,14 +16,14 @@ final class Observations {
         if (!model.observesFailures()) {
             return history.judged();
         }
-        List<Operation> judged = new ArrayList<>();
+        List<Operation> checked = new ArrayList<>();
         for (Operation operation : history.operations()) {
             if (operation.outcome() != Outcome.FAIL) {
-                judged.add(operation);
+                checked.add(operation);
             } else {
-                model.observed(operation).ifPresent(judged::add);
+                model.observed(operation).ifPresent(checked::add);
             }
         }
-        return Collections.unmodifiableList(judged);
+        return Collections.unmodifiableList(checked);
     }
 }

@@ -40,7 +40,7 @@ final class OverwrittenReads {
     /** The write that began last among those that have ended. */
     private int newest = NONE;
 
-    private int misfits;
+    private int badReads;
     private @Nullable RegularityWitness first;
 
     /** Runs the check. The key is EDN, or empty if there is only one object. */
@@ -60,7 +60,7 @@ final class OverwrittenReads {
     static Optional<RegularityWitness> first(String key, List<Operation> operations, HoldsOneValue model) {
         OverwrittenReads reads =
                 new OverwrittenReads(key, Operations.of(operations), new ValueColumns(operations, model));
-        return Optional.ofNullable(reads.first).map(witness -> witness.and(reads.misfits - 1));
+        return Optional.ofNullable(reads.first).map(witness -> witness.and(reads.badReads - 1));
     }
 
     private void walk(String key) {
@@ -99,10 +99,10 @@ final class OverwrittenReads {
             newest = Math.max(newest, op);
         }
         int needed = values.needed[op];
-        if (needed == NONE || isThere(lastWriter[needed], newestBefore[op])) {
+        if (needed == NONE || isPresent(lastWriter[needed], newestBefore[op])) {
             return;
         }
-        if (misfits++ == 0) {
+        if (badReads++ == 0) {
             int writer = lastWriter[needed];
             first = RegularityWitness.of(
                     key,
@@ -113,7 +113,7 @@ final class OverwrittenReads {
     }
 
     /** Whether the writer's value can still be current after {@code other}, the newest completed write. */
-    private boolean isThere(int writer, int other) {
+    private boolean isPresent(int writer, int other) {
         return writer != NONE && (other == NONE || (writer != CREATION && completed[writer] > invoked[other]));
     }
 }

@@ -33,7 +33,7 @@ final class OwnerSessions implements FastPath {
     @Override
     public Answer decide(Operations operations, Model<?> model) {
         return model.equals(new OwnerMutex())
-                ? new Sessions(operations).judge()
+                ? new Sessions(operations).decide()
                 : new Answer.NotMine("the model is not an initially free lock with an owner");
     }
 
@@ -64,7 +64,7 @@ final class OwnerSessions implements FastPath {
             Arrays.fill(releases, NONE);
         }
 
-        Answer judge() {
+        Answer decide() {
             @Nullable Answer wrong = null;
             for (int op = 0; op < processes.length; op++) {
                 int before = last[processes[op]];

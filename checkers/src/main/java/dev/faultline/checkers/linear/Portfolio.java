@@ -31,7 +31,7 @@ final class Portfolio {
     private final @Nullable Narrowing narrowing;
 
     /** The number of steps without progress that triggers narrowing, and also the budget of that narrowing. */
-    private long patience;
+    private long stallLimit;
 
     /** The steps spent by finished searches and by narrowing. */
     private long stepsBefore;
@@ -51,7 +51,7 @@ final class Portfolio {
     Portfolio(Problem problem, Budget budget, @Nullable Narrowing narrowing, long firstTurn) {
         this.firstTurn = firstTurn;
         this.narrowing = narrowing;
-        this.patience = firstTurn;
+        this.stallLimit = firstTurn;
         this.problem = problem;
         this.budget = budget;
         int classes = problem.kindOfClass.length;
@@ -76,7 +76,7 @@ final class Portfolio {
             for (int i = arms.size(); i > 0; i--) {
                 Search arm = arms.removeFirst();
                 Search.Result result = arm.goOn(
-                        Math.min(turn, budget.steps() - steps(arm)), narrowing == null ? Long.MAX_VALUE : patience);
+                        Math.min(turn, budget.steps() - steps(arm)), narrowing == null ? Long.MAX_VALUE : stallLimit);
                 if (result instanceof Search.Exhausted exhausted && exhausted.kind() != Cause.BYTES) {
                     return new Search.Exhausted(exhausted.cause(), steps(arm), exhausted.kind());
                 } else if (result instanceof Search.Exhausted exhausted) {
@@ -86,9 +86,9 @@ final class Portfolio {
                     end(arm);
                     arms.addLast(new Search(problem, budget, bytesOfArm, used.classesToCount()));
                 } else if (result != null) {
-                    Search.Result told = result.withSteps(steps(arm));
+                    Search.Result counted = result.withSteps(steps(arm));
                     end(arm);
-                    return told;
+                    return counted;
                 } else if (steps(arm) >= budget.steps()) {
                     return new Search.Exhausted(
                             "the search reached its limit of " + budget.steps() + " steps", steps(arm), Cause.STEPS);
@@ -106,7 +106,7 @@ final class Portfolio {
     }
 
     private Search.@Nullable Impossible narrow(Search arm) {
-        if (narrowing == null || arm.stepsInVain() < patience) {
+        if (narrowing == null || arm.stalledSteps() < stallLimit) {
             return null;
         }
         long bytesLeft = Math.max(
@@ -114,10 +114,10 @@ final class Portfolio {
         long before = narrowing.steps();
         Search.Impossible few = narrowing.around(
                 arm.furthestRank(),
-                budget.atMost(Math.max(1, Math.min(patience, budget.steps() - steps())))
+                budget.atMost(Math.max(1, Math.min(stallLimit, budget.steps() - steps())))
                         .bytes(bytesLeft));
         stepsBefore += narrowing.steps() - before;
-        patience *= 2;
+        stallLimit *= 2;
         notePeak(narrowing.peakBytes());
         return few == null ? null : few.withSteps(steps());
     }

@@ -60,26 +60,26 @@ final class Prefixes<S extends Model<S>> {
     /** Locates the violation. The key is EDN, or null if there is only one object. */
     Violation<S> shortestBad(@Nullable String key) {
         find();
-        Operation misfit = completed.get(bad);
+        Operation badOp = completed.get(bad);
         return new Violation<>(
                 key,
-                misfit,
-                cut(operations, misfit.completedRank()),
+                badOp,
+                cut(operations, badOp.completedRank()),
                 unfinished,
                 impossible,
                 good == bad - 1 ? order : null,
-                clashing(misfit),
+                clashing(badOp),
                 decider);
     }
 
     private void find() {
-        sharpen();
+        refine();
         int hint = clashed() == Operation.NEVER ? impossible.reached() : clashed();
         if (hint >= 0) {
             gallop(firstFrom(hint));
         }
         while (bad - good > 1 && !isOver()) {
-            ask(good + (bad - good) / 2);
+            checkPrefix(good + (bad - good) / 2);
         }
     }
 
@@ -94,8 +94,8 @@ final class Prefixes<S extends Model<S>> {
      * Returns the input for minimization: the known conflict, plus the other relevant operations as crashed ones. If no
      * small conflict is known, it returns the whole prefix.
      */
-    private List<Operation> clashing(Operation misfit) {
-        int end = misfit.completedRank();
+    private List<Operation> clashing(Operation badOp) {
+        int end = badOp.completedRank();
         return !narrows || impossible.clash().isEmpty()
                 ? cut(operations, end)
                 : parts().knowing(ranks(impossible.clash())::contains, end);
@@ -117,7 +117,7 @@ final class Prefixes<S extends Model<S>> {
     }
 
     /** Finds a small set of conflicting completions, and lowers {@code bad} to the one that closes the conflict. */
-    private void sharpen() {
+    private void refine() {
         if (!narrows || !impossible.because().isEmpty() || isOver()) {
             return;
         }
@@ -165,26 +165,26 @@ final class Prefixes<S extends Model<S>> {
 
     /** Runs an exponential search from the given completion for the boundary between good and bad prefixes. */
     private void gallop(int from) {
-        boolean down = from >= bad || ask(from);
+        boolean down = from >= bad || checkPrefix(from);
         int start = Math.min(from, bad);
         for (int stride = 1; bad - good > 1 && !isOver(); stride *= 2) {
             int next = down ? bad - stride : start + stride;
-            if (next <= good || next >= bad || ask(next) != down) {
+            if (next <= good || next >= bad || checkPrefix(next) != down) {
                 return;
             }
         }
     }
 
     /** Checks the prefix that ends with the completion and updates the bounds. Returns true if it is proven bad. */
-    private boolean ask(int completion) {
+    private boolean checkPrefix(int completion) {
         int end = completed.get(completion).completedRank();
-        Search.Result foreseen = foresee(end);
+        Search.Result fast = tryFastPath(end);
         Search.Result result =
-                foreseen == null ? decider.decide(cut(operations, end)).result() : foreseen;
+                fast == null ? decider.decide(cut(operations, end)).result() : fast;
         if (result instanceof Search.Impossible shorter) {
             impossible = shorter;
             bad = Math.min(completion, firstFrom(clashed()));
-            sharpen();
+            refine();
             return true;
         }
         good = completion;
@@ -199,7 +199,7 @@ final class Prefixes<S extends Model<S>> {
      * the first variant has a conflict among operations that completed within the prefix, the prefix is not. Returns
      * null if it cannot decide.
      */
-    private Search.@Nullable Result foresee(int end) {
+    private Search.@Nullable Result tryFastPath(int end) {
         if (decider.paths().isEmpty() || decider.model() instanceof HoldsOneValue) {
             return null;
         }
@@ -207,13 +207,13 @@ final class Prefixes<S extends Model<S>> {
         List<Operation> invoked = operations.stream()
                 .filter(operation -> operation.invokedRank() < end)
                 .toList();
-        Search.Result foreseen = quick.decide(invoked).result();
-        if (foreseen instanceof Search.Impossible few
+        Search.Result fast = quick.decide(invoked).result();
+        if (fast instanceof Search.Impossible few
                 && few.clash().stream().allMatch(operation -> operation.completedRank() <= end)) {
-            return foreseen;
+            return fast;
         }
-        Search.Result settled = foreseen instanceof Search.Found
-                ? foreseen
+        Search.Result settled = fast instanceof Search.Found
+                ? fast
                 : quick.decide(invoked.stream()
                                 .filter(operation -> !operation.isOk() || operation.completedRank() <= end)
                                 .toList())

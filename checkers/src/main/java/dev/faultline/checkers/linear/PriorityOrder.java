@@ -52,7 +52,7 @@ final class PriorityOrder implements FastPath {
         }
         int[] sorted = values.toIntArray();
         IntArrays.quickSort(sorted, (a, b) -> Long.compare(numbers[a], numbers[b]));
-        Answer wrong = new Sweep(contents, sorted).judge();
+        Answer wrong = new Sweep(contents, sorted).decide();
         if (wrong == null) {
             wrong = Emptiness.judge(contents);
         }
@@ -88,7 +88,7 @@ final class PriorityOrder implements FastPath {
         }
 
         @Nullable
-        Answer judge() {
+        Answer decide() {
             for (int at = 0; at < sorted.length; at++) {
                 int value = sorted[at];
                 int take = contents.takes[value];
@@ -143,7 +143,7 @@ final class PriorityOrder implements FastPath {
             IntArrayList near = new IntArrayList();
             for (int i = 0; i < at; i++) {
                 int smaller = sorted[i];
-                if (contents.isThere(smaller) && contents.from[smaller] < high && contents.until[smaller] > low) {
+                if (contents.isPresent(smaller) && contents.from[smaller] < high && contents.until[smaller] > low) {
                     near.add(smaller);
                 }
             }

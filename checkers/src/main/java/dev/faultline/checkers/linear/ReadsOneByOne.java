@@ -47,7 +47,7 @@ final class ReadsOneByOne<S extends Model<S> & HoldsOneValue> {
                 return Verdict.valid();
             }
             Search.Impossible ofWrites = clash(List.of());
-            return ofWrites == null ? judgeParts(ofAll) : invalid(List.of(), ofWrites);
+            return ofWrites == null ? checkParts(ofAll) : invalid(List.of(), ofWrites);
         } catch (OutOfBudget e) {
             return Verdict.unknown((key.isEmpty() ? "" : "key " + key + ": ")
                     + "the register is not atomic, and because of its compare-and-sets it is unknown whether"
@@ -55,7 +55,7 @@ final class ReadsOneByOne<S extends Model<S> & HoldsOneValue> {
         }
     }
 
-    private Verdict judgeParts(Search.Impossible ofAll) throws OutOfBudget {
+    private Verdict checkParts(Search.Impossible ofAll) throws OutOfBudget {
         Deque<List<Operation>> open = new ArrayDeque<>();
         List<Operation> together = reads;
         Search.Impossible clash = ofAll;
@@ -117,8 +117,8 @@ final class ReadsOneByOne<S extends Model<S> & HoldsOneValue> {
     /** Builds the verdict. {@code read} is empty if the writes alone are not linearizable. */
     private Invalid invalid(List<Operation> read, Search.Impossible clash) {
         Violation<S> violation = Violation.locate(null, withWrites(read), clash, decider);
-        Operation misfit = read.isEmpty() ? violation.misfit() : read.get(0);
+        Operation badOp = read.isEmpty() ? violation.misfit() : read.get(0);
         return new Invalid(
-                RegularityWitness.clash(key, misfit, Core.of(violation).operations()));
+                RegularityWitness.clash(key, badOp, Core.of(violation).operations()));
     }
 }

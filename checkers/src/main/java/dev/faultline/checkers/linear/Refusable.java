@@ -40,7 +40,7 @@ final class Refusable {
      *
      * @param tried all operations, including failed ones
      */
-    Optional<String> lacking(Collection<List<Operation>> objects, List<Operation> tried) {
+    Optional<String> whatIsMissing(Collection<List<Operation>> objects, List<Operation> tried) {
         Predicate<Operation> blank = operation -> operation.isOk() && model.changesNothing(operation);
         String reads = functions(objects, blank);
         if (reads.isEmpty()) {

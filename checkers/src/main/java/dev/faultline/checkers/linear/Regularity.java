@@ -110,7 +110,7 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Che
             List<Verdict> verdicts = new ArrayList<>();
             Map<String, Object> byKey = new LinkedHashMap<>();
             objects.forEach((key, operations) -> {
-                Verdict verdict = judge(key, operations);
+                Verdict verdict = decide(key, operations);
                 verdicts.add(verdict);
                 byKey.put(key, verdict.word());
             });
@@ -125,7 +125,7 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Che
         }
     }
 
-    private Verdict judge(String key, List<Operation> operations) {
+    private Verdict decide(String key, List<Operation> operations) {
         Optional<RegularityWitness> overwritten = OverwrittenReads.first(key, operations, model);
         if (overwritten.isPresent()) {
             return new Invalid(overwritten.get());

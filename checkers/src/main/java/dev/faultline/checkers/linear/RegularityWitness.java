@@ -30,14 +30,14 @@ record RegularityWitness(String key, Operation misfit, String because, List<Cite
      * Creates a witness for an operation that observed an overwritten or unwritten value.
      *
      * @param writer the last write of that value; null if there is none
-     * @param newer the write that replaced the value before {@code misfit} began; null if the value had not been
+     * @param newer the write that replaced the value before {@code badOp} began; null if the value had not been
      *     written
      */
-    static RegularityWitness of(String key, Operation misfit, @Nullable Operation writer, @Nullable Operation newer) {
-        String found = misfit.function().equals("read") ? "returned " : "found ";
+    static RegularityWitness of(String key, Operation badOp, @Nullable Operation writer, @Nullable Operation newer) {
+        String found = badOp.function().equals("read") ? "returned " : "found ";
         if (newer == null) {
             return new RegularityWitness(
-                    key, misfit, found + "a value that no client had written by then", List.of(), 0);
+                    key, badOp, found + "a value that no client had written by then", List.of(), 0);
         }
         List<Cited> others = new ArrayList<>();
         if (writer != null) {
@@ -45,18 +45,18 @@ record RegularityWitness(String key, Operation misfit, String because, List<Cite
         }
         others.add(Cited.context(newer, "had overwritten it"));
         String because = found + (writer == null ? "the initial value, which" : "a value that")
-                + " had been overwritten by " + told(newer) + " before the " + misfit.function() + " began";
-        return new RegularityWitness(key, misfit, because, others, 0);
+                + " had been overwritten by " + describe(newer) + " before the " + badOp.function() + " began";
+        return new RegularityWitness(key, badOp, because, others, 0);
     }
 
     /** Creates a witness for an operation that conflicts with a combination of other operations. */
-    static RegularityWitness clash(String key, Operation misfit, List<Operation> core) {
+    static RegularityWitness clash(String key, Operation badOp, List<Operation> core) {
         return new RegularityWitness(
                 key,
-                misfit,
+                badOp,
                 "fits into no order of the writes and compare-and-sets",
                 core.stream()
-                        .filter(operation -> operation.invokedRank() != misfit.invokedRank())
+                        .filter(operation -> operation.invokedRank() != badOp.invokedRank())
                         .map(operation -> Cited.context(operation, "conflicts with it"))
                         .toList(),
                 0);
@@ -67,14 +67,14 @@ record RegularityWitness(String key, Operation misfit, String because, List<Cite
     }
 
     /** Formats an operation like {@code write 5 by process 1 (n2)}. */
-    private static String told(Operation operation) {
+    private static String describe(Operation operation) {
         return operation.function() + " " + Edn.print(operation.value()) + " by process " + operation.process()
                 + (operation.node() == null ? "" : " (" + operation.node() + ")");
     }
 
     @Override
     public String summary() {
-        return (key.isEmpty() ? "" : "key " + key + ": ") + told(misfit) + " " + because
+        return (key.isEmpty() ? "" : "key " + key + ": ") + describe(misfit) + " " + because
                 + (more == 0 ? "" : " (and " + more + " more)");
     }
 

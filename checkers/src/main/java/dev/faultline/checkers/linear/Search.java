@@ -119,12 +119,12 @@ final class Search {
     /**
      * Resumes the search for about {@code turn} steps, and returns null if it is still undecided.
      *
-     * @param patience the number of steps without progress after which the turn ends early
+     * @param stallLimit the number of steps without progress after which the turn ends early
      */
     @Nullable
-    Result goOn(long turn, long patience) {
+    Result goOn(long turn, long stallLimit) {
         try {
-            int answer = search(steps() + turn, patience);
+            int answer = search(steps() + turn, stallLimit);
             if (answer == UNDECIDED) {
                 return null;
             } else if (answer == NONE_POSSIBLE) {
@@ -150,7 +150,7 @@ final class Search {
     }
 
     /** The steps spent since the search first reached {@link #furthestRank}. */
-    long stepsInVain() {
+    long stalledSteps() {
         return steps() - stepsToFurthest;
     }
 
@@ -159,7 +159,7 @@ final class Search {
         return problem.ranks[furthest];
     }
 
-    private int search(long pause, long patience) throws OutOfBudget {
+    private int search(long pause, long stallLimit) throws OutOfBudget {
         if (!begun) {
             begun = true;
             int ending = walk.advance();
@@ -172,7 +172,7 @@ final class Search {
         }
         while (frames.depth > 0) {
             long now = steps();
-            if (now >= pause || now - stepsToFurthest >= patience) {
+            if (now >= pause || now - stepsToFurthest >= stallLimit) {
                 return UNDECIDED;
             }
             int choice = nextChoice();
@@ -279,7 +279,7 @@ final class Search {
         int next = problem.transitions.step(walk.state, kind);
         return next != Transitions.ILLEGAL
                 && !orphans(kind, next, true)
-                && (problem.kindCounts[kind] == 1 || !alikeEndsBefore(kind, problem.endOf[op]));
+                && (problem.kindCounts[kind] == 1 || !twinEndsBefore(kind, problem.endOf[op]));
     }
 
     /** A blind write is worth trying only if an operation can observe it. Otherwise the next write makes it free. */
@@ -313,10 +313,10 @@ final class Search {
         return next != Transitions.ILLEGAL
                 && (next != walk.state || (problem.isBlind(kind) && walk.wouldFree()))
                 && !orphans(kind, next, false)
-                && !alikeEndsBefore(kind, Integer.MAX_VALUE);
+                && !twinEndsBefore(kind, Integer.MAX_VALUE);
     }
 
-    private boolean alikeEndsBefore(int kind, int end) {
+    private boolean twinEndsBefore(int kind, int end) {
         for (int slot = nextOpenSlot(0); slot < problem.slots; slot = nextOpenSlot(slot + 1)) {
             int op = walk.openOp[slot];
             if (problem.kindOf[op] == kind && problem.endOf[op] < end) {

@@ -61,11 +61,11 @@ final class SeenTexts {
             String function = function(op);
             Object value = operations.valueTable().get(operations.arguments()[op]);
             boolean writes = function.equals("put") || function.equals("append");
-            boolean asAsked = !operations.ok()[op]
+            boolean useArgument = !operations.ok()[op]
                     || operations.results()[op] == operations.arguments()[op];
             // An empty append leaves no trace.
             boolean traced = !function.equals("append") || !"".equals(value);
-            if (writes && asAsked && traced && value instanceof String text) {
+            if (writes && useArgument && traced && value instanceof String text) {
                 put[op] = op + 1;
                 add(text, op, function.equals("put"));
             } else if (writes || !function.equals("get")) {

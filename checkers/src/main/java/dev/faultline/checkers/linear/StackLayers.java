@@ -50,7 +50,7 @@ final class StackLayers implements FastPath {
         if (contents.peekCount() > 0) {
             return new Answer.NotMine("there is a peek: " + operations.operation(contents.peeks[0]));
         }
-        Answer wrong = new Unwinding(contents).judge();
+        Answer wrong = new Unwinding(contents).decide();
         if (wrong == null) {
             wrong = Emptiness.judge(contents);
         }
@@ -72,9 +72,9 @@ final class StackLayers implements FastPath {
         }
 
         @Nullable
-        Answer judge() {
+        Answer decide() {
             for (int value = 0; value < waiting.length; value++) {
-                waiting[value] = (byte) (contents.isThere(value) ? 2 : 0);
+                waiting[value] = (byte) (contents.isPresent(value) ? 2 : 0);
             }
             int[] layers = layers();
             int[] clearBefore = new int[end + 1];

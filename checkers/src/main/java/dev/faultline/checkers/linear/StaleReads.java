@@ -26,12 +26,12 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
     private static final int OPERATIONS_MAX = 20_000;
 
     private static final int VERSIONS_MAX = 64;
-    private static final long NANOS_TOLD = 1_000;
+    private static final long UNIT_NANOS = 1_000;
 
     /** The budget is small, because this detail should not cost more than the verdict. */
     private static final long STEPS_IN_ALL = 50_000;
 
-    private static final long BYTES_PER_QUESTION = 128 << 20;
+    private static final long BYTES_PER_QUERY = 128 << 20;
 
     /** Returns null if the model is not a register or the history is too long. */
     static <S extends Model<S>> @Nullable StaleReads of(List<Operation> operations, Decider<S> decider) {
@@ -41,7 +41,7 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
             return null;
         }
         Budget budget = decider.budget();
-        Budget small = budget.bytes(Math.min(budget.bytes(), BYTES_PER_QUESTION));
+        Budget small = budget.bytes(Math.min(budget.bytes(), BYTES_PER_QUERY));
         return new StaleReads(
                 versions(operations, holder, new Purse(small)), nanos(operations, holder, decider, new Purse(small)));
     }
@@ -54,12 +54,12 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
         return parts.isEmpty() ? "" : "reads were up to " + String.join(" / ", parts) + " stale";
     }
 
-    private static OptionalInt versions(List<Operation> operations, HoldsOneValue holder, Purse purse) {
-        long least = least(1, VERSIONS_MAX, lag -> {
+    private static OptionalInt versions(List<Operation> operations, HoldsOneValue holder, Purse allowance) {
+        long min = min(1, VERSIONS_MAX, lag -> {
             Problem lagging = Preparation.prepare(operations, Recent.of(holder, (int) lag + 1));
-            return purse.answer(budget -> new Portfolio(lagging, budget).run());
+            return allowance.answer(budget -> new Portfolio(lagging, budget).run());
         });
-        return purse.isEmpty() || least < 0 ? OptionalInt.empty() : OptionalInt.of((int) least);
+        return allowance.isEmpty() || min < 0 ? OptionalInt.empty() : OptionalInt.of((int) min);
     }
 
     /** A budget that several checks share. One undecided check makes the whole measurement unknown. */
@@ -71,12 +71,12 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
             this.budget = budget;
         }
 
-        boolean answer(Function<Budget, Search.Result> question) {
+        boolean answer(Function<Budget, Search.Result> query) {
             left = budget.end() == null ? left : 0;
             if (isEmpty()) {
                 return true; // true ends the caller's search soonest
             }
-            Search.Result result = question.apply(budget.atMost(left));
+            Search.Result result = query.apply(budget.atMost(left));
             left = result instanceof Search.Exhausted ? 0 : left - Math.min(left, result.steps());
             return result instanceof Search.Found;
         }
@@ -87,7 +87,7 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
     }
 
     private static <S extends Model<S>> OptionalLong nanos(
-            List<Operation> operations, HoldsOneValue holder, Decider<S> decider, Purse purse) {
+            List<Operation> operations, HoldsOneValue holder, Decider<S> decider, Purse allowance) {
         long last = 0;
         for (Operation operation : operations) {
             if (operation.invokedAt() < 0 || (operation.isOk() && operation.completedAt() < operation.invokedAt())) {
@@ -95,15 +95,15 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
             }
             last = Math.max(last, Math.max(operation.invokedAt(), operation.completedAt()));
         }
-        long least = least(1, last / NANOS_TOLD + 1, units -> {
-            List<Operation> earlier = EarlierReads.by(units * NANOS_TOLD, operations, holder);
-            return purse.answer(budget -> decider.decide(earlier, budget).result());
+        long min = min(1, last / UNIT_NANOS + 1, units -> {
+            List<Operation> earlier = EarlierReads.by(units * UNIT_NANOS, operations, holder);
+            return allowance.answer(budget -> decider.decide(earlier, budget).result());
         });
-        return purse.isEmpty() || least < 0 ? OptionalLong.empty() : OptionalLong.of(least * NANOS_TOLD);
+        return allowance.isEmpty() || min < 0 ? OptionalLong.empty() : OptionalLong.of(min * UNIT_NANOS);
     }
 
     /** Returns the smallest number in the range that satisfies the monotone predicate, or -1 if none does. */
-    private static long least(long from, long to, LongPredicate suffices) {
+    private static long min(long from, long to, LongPredicate suffices) {
         long tooLittle = from - 1;
         long enough = from;
         while (!suffices.test(enough)) {

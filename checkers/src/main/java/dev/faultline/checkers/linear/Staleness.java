@@ -30,8 +30,8 @@ public record Staleness(
         @Nullable Operation lastAcknowledged) {
 
     static @Nullable Staleness find(Violation<?> violation, HoldsOneValue model) {
-        Access misfit = model.access(violation.misfit());
-        return misfit.needs() && model.isWritten() ? new Finder(violation, model, misfit.needed()).find() : null;
+        Access badOp = model.access(violation.misfit());
+        return badOp.needs() && model.isWritten() ? new Finder(violation, model, badOp.needed()).find() : null;
     }
 
     private record Finder(
@@ -40,14 +40,14 @@ public record Staleness(
             @Nullable Object needed) {
 
         Staleness find() {
-            Operation misfit = violation.misfit();
+            Operation badOp = violation.misfit();
             List<Operation> writers = writers(needed);
             int settled = settled(writers);
             Operation writer = writers.stream()
                     .max(Comparator.comparingInt(Operation::invokedRank))
                     .orElse(null);
             List<Operation> before = violation.prefix().stream()
-                    .filter(operation -> operation.completedRank() < misfit.invokedRank())
+                    .filter(operation -> operation.completedRank() < badOp.invokedRank())
                     .sorted(Comparator.comparingInt(Operation::completedRank))
                     .toList();
             Operation acknowledged = before.stream()
@@ -112,11 +112,10 @@ public record Staleness(
                     firstWritten.merge(access.put(), operation.invokedRank(), Math::min);
                 }
             }
-            return first(before, operation -> provesByItsWriter(operation, settled, firstWritten));
+            return first(before, operation -> provesByWriter(operation, settled, firstWritten));
         }
 
-        private boolean provesByItsWriter(
-                Operation operation, int settled, Map<@Nullable Object, Integer> firstWritten) {
+        private boolean provesByWriter(Operation operation, int settled, Map<@Nullable Object, Integer> firstWritten) {
             Access access = model.access(operation);
             if (!access.needs() || access.puts() || Objects.equals(access.needed(), needed)) {
                 return false;

@@ -108,7 +108,7 @@ final class Tally<S extends Model<S>> {
     }
 
     /** Adds the statistics to the details. Call it after the verdict is computed. */
-    void tell(Map<String, Object> details) {
+    void addDetails(Map<String, Object> details) {
         details.put("algorithm", String.join(" ", algorithms));
         details.put("steps", steps);
         details.put("peakBytes", peakBytes);

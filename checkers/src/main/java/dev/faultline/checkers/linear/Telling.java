@@ -67,9 +67,9 @@ final class Telling {
         if (atHand != null) {
             return atHand;
         }
-        Operation misfit = violation.misfit();
+        Operation badOp = violation.misfit();
         List<Operation> before = violation.prefix().stream()
-                .filter(operation -> operation.invokedRank() != misfit.invokedRank())
+                .filter(operation -> operation.invokedRank() != badOp.invokedRank())
                 .toList();
         Decider<S> decider = violation.decider();
         if (decider.paths().isEmpty()) {
@@ -91,10 +91,10 @@ final class Telling {
     /** Reuses the linearization of the previous prefix, unless it contains the non-linearizable operation. */
     private static Search.@Nullable Result orderAtHand(Violation<?> violation) {
         Search.Found found = violation.before();
-        int misfit = violation.misfit().invokedRank();
+        int badOp = violation.misfit().invokedRank();
         return found == null
                         || found.order().isEmpty()
-                        || found.order().stream().anyMatch(operation -> operation.invokedRank() == misfit)
+                        || found.order().stream().anyMatch(operation -> operation.invokedRank() == badOp)
                 ? null
                 : found;
     }

@@ -33,7 +33,7 @@ record Violation<S extends Model<S>>(
         List<Operation> clashing,
         Decider<S> decider) {
 
-    private static final int OPERATIONS_TOLD = 6;
+    private static final int OPERATIONS_MAX = 6;
 
     /** Finds the shortest non-linearizable prefix of a history that is known to be non-linearizable. */
     static <S extends Model<S>> Violation<S> locate(
@@ -54,7 +54,7 @@ record Violation<S extends Model<S>>(
         return impossible.because().isEmpty()
                 ? ""
                 : impossible.clash().stream()
-                                .limit(OPERATIONS_TOLD)
+                                .limit(OPERATIONS_MAX)
                                 .map(operation ->
                                         LinearizabilityWitness.brief(operation).replace("  ", " "))
                                 .collect(Collectors.joining(", "))

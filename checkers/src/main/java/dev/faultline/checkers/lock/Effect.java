@@ -23,8 +23,8 @@ record Effect(Operation operation, long token, int from, int to) {
      * tokens this effect wins, unless it is a read and the earlier one is not.
      */
     boolean showsMoreThan(Effect earlier) {
-        boolean plainer = !operation.function().equals("read")
+        boolean simpler = !operation.function().equals("read")
                 || earlier.operation.function().equals("read");
-        return token > earlier.token || (token == earlier.token && plainer);
+        return token > earlier.token || (token == earlier.token && simpler);
     }
 }

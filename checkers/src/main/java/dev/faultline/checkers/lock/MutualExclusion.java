@@ -73,7 +73,7 @@ public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity
             details.put("holds", locks.stream().mapToInt(LockHistory::holdCount).sum());
             details.put("overlapping holds", overlaps.count());
             details.put("ms of overlap", overlaps.nanos() / 1_000_000);
-            return new Finding(name(), judge(locks), details);
+            return new Finding(name(), decide(locks), details);
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
@@ -87,7 +87,7 @@ public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity
                 : Optional.empty();
     }
 
-    private Verdict judge(List<LockHistory> locks) {
+    private Verdict decide(List<LockHistory> locks) {
         List<MutualExclusionWitness> found = new ArrayList<>();
         for (LockHistory lock : locks) {
             for (Inversion inversion : List.of(tokens(lock), effects(lock))) {

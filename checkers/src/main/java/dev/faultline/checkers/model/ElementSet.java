@@ -79,7 +79,7 @@ public final class ElementSet implements Model<ElementSet> {
 
     private List<@Nullable Object> missing(Set<?> found) {
         List<@Nullable Object> missing = new ArrayList<>();
-        elements.forEach((element, there) -> {
+        elements.forEach((element, present) -> {
             if (!found.contains(element)) {
                 missing.add(element);
             }
@@ -116,7 +116,7 @@ public final class ElementSet implements Model<ElementSet> {
     @Override
     public String describe() {
         List<@Nullable Object> content = new ArrayList<>();
-        elements.forEach((element, there) -> content.add(element));
+        elements.forEach((element, present) -> content.add(element));
         return Edn.print(content);
     }
 

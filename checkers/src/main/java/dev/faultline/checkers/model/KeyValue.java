@@ -69,16 +69,16 @@ public record KeyValue(@Nullable Object value, boolean exists) implements Model<
     }
 
     /** Returns the stored string or list with the addition appended. */
-    static Object append(@Nullable Object there, Operation op, @Nullable Object addition) {
-        if (addition instanceof String text && (there == null || there instanceof String)) {
-            return there == null ? text : there + text;
+    static Object append(@Nullable Object current, Operation op, @Nullable Object addition) {
+        if (addition instanceof String text && (current == null || current instanceof String)) {
+            return current == null ? text : current + text;
         }
-        if (there == null || there instanceof List<?> || there.equals("")) {
-            List<@Nullable Object> grown = new ArrayList<>(there instanceof List<?> list ? list : List.of());
+        if (current == null || current instanceof List<?> || current.equals("")) {
+            List<@Nullable Object> grown = new ArrayList<>(current instanceof List<?> list ? list : List.of());
             grown.add(addition);
             return grown;
         }
-        throw new MalformedOperation(op + ": nothing can be appended to " + Edn.print(there));
+        throw new MalformedOperation(op + ": nothing can be appended to " + Edn.print(current));
     }
 
     @Override

@@ -36,19 +36,19 @@ public final class KeyValueMap implements Model<KeyValueMap>, HoldsKeys {
         }
         Object key = op.pair().first();
         Object value = op.pair().second();
-        Object there = values.get(key);
+        Object current = values.get(key);
         return switch (op.function()) {
             case "get" ->
-                !op.isOk() || Objects.equals(value, there)
+                !op.isOk() || Objects.equals(value, current)
                         ? same()
-                        : illegal("get %s from %s, but the key holds %s", value, key, there);
+                        : illegal("get %s from %s, but the key holds %s", value, key, current);
             case "put" -> put(key, value);
-            case "append" -> put(key, KeyValue.append(there, op, value));
+            case "append" -> put(key, KeyValue.append(current, op, value));
             case "cas" -> {
                 Pair change = change(op);
-                yield Objects.equals(change.first(), there)
+                yield Objects.equals(change.first(), current)
                         ? put(key, change.second())
-                        : illegal("cas of %s from %s, but the key holds %s", key, change.first(), there);
+                        : illegal("cas of %s from %s, but the key holds %s", key, change.first(), current);
             }
             default -> illegal("the model has no function %s", op.function());
         };

@@ -52,8 +52,8 @@ final class UnfoundValues implements UnaryOperator<KeyValue> {
         if (value == null || value.equals("") || isFound(value)) {
             return state;
         }
-        Sort sort = value instanceof String ? Sort.TEXT : value instanceof List ? Sort.LIST : Sort.OTHER;
-        KeyValue earlier = unfound.putIfAbsent(sort, state);
+        Sort kind = value instanceof String ? Sort.TEXT : value instanceof List ? Sort.LIST : Sort.OTHER;
+        KeyValue earlier = unfound.putIfAbsent(kind, state);
         return earlier == null ? state : earlier;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ObjectSoFar {
     private HistoryBuilder events = new HistoryBuilder();
     private int size;
-    private int sizeWhenJudged;
+    private int sizeAtLastCheck;
     private long weight;
 
     /** Adds the event and returns its weight, an estimate of the memory that it takes. */
@@ -40,12 +40,12 @@ final class ObjectSoFar {
         return events.build();
     }
 
-    void isJudged() {
-        sizeWhenJudged = size;
+    void markChecked() {
+        sizeAtLastCheck = size;
     }
 
     boolean hasGrownBy(double growth) {
-        return size - sizeWhenJudged >= growth * sizeWhenJudged;
+        return size - sizeAtLastCheck >= growth * sizeAtLastCheck;
     }
 
     /** Discards the events that later checks do not need, and returns the weight that this frees. */
@@ -59,7 +59,7 @@ final class ObjectSoFar {
         size = 0;
         weight = 0;
         left.forEach(this::add);
-        sizeWhenJudged = size;
+        sizeAtLastCheck = size;
         return before - weight;
     }
 }

@@ -92,9 +92,9 @@ public final class OnlineJudge {
      * deals with that.
      */
     private ObjectSoFar object(Event event) {
-        ObjectSoFar asked = event.type() == EventType.INVOKE ? null : open.remove(event.process());
-        if (asked != null) {
-            return asked;
+        ObjectSoFar pending = event.type() == EventType.INVOKE ? null : open.remove(event.process());
+        if (pending != null) {
+            return pending;
         }
         ObjectSoFar object = objects.computeIfAbsent(early.key(event.value()), key -> new ObjectSoFar());
         open.put(event.process(), object);
@@ -119,7 +119,7 @@ public final class OnlineJudge {
             if (verdict instanceof Invalid invalid) {
                 return Optional.of(invalid.witness().summary());
             }
-            object.isJudged();
+            object.markChecked();
             if (verdict instanceof Valid && object.size() >= limits.cutFrom) {
                 cut(object);
             }
@@ -156,13 +156,13 @@ public final class OnlineJudge {
 
     /** The kinds of violation that it can no longer detect, one sentence each. */
     public List<String> forgotten() {
-        List<String> told = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         if (overwhelmed) {
-            told.add("the history is too long to check during the run; it is checked when the run ends");
+            notes.add("the history is too long to check during the run; it is checked when the run ends");
         } else if (cuts > 0) {
-            told.add("for older operations of unknown outcome, the check no longer detects whether one took"
+            notes.add("for older operations of unknown outcome, the check no longer detects whether one took"
                     + " effect twice");
         }
-        return told;
+        return notes;
     }
 }

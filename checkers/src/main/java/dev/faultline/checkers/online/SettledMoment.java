@@ -104,14 +104,14 @@ record SettledMoment(State state, boolean keyed) implements Cut {
                 left.add(past.get(pairs.other(rank)));
             }
         }
-        Event told = past.get(settled);
-        Call call = state.after(call(told)).orElseThrow();
-        Object value = keyed && told.value() instanceof List<?> pair
+        Event event = past.get(settled);
+        Call call = state.after(call(event)).orElseThrow();
+        Object value = keyed && event.value() instanceof List<?> pair
                 ? Collections.unmodifiableList(Arrays.asList(pair.get(0), call.argument))
                 : call.argument;
-        left.add(
-                new Event(-1, EventType.INVOKE, told.process(), call.function, value, told.time(), null, told.extra()));
-        left.add(new Event(-1, EventType.OK, told.process(), call.function, value, told.time(), null, told.extra()));
+        left.add(new Event(
+                -1, EventType.INVOKE, event.process(), call.function, value, event.time(), null, event.extra()));
+        left.add(new Event(-1, EventType.OK, event.process(), call.function, value, event.time(), null, event.extra()));
         for (int rank = settled + 1; rank < past.size(); rank++) {
             if (pairs.begins(rank) || pairs.other(rank) > settled) {
                 left.add(past.get(rank));

@@ -25,17 +25,17 @@ final class Written {
     /** Returns the event, or an info in its place if it reads a value whose write has not been invoked yet. */
     Event explained(Event event) {
         if (event.type() == EventType.INVOKE) {
-            look(event, true);
+            scan(event, true);
             return event;
         }
-        return event.type() != EventType.OK || look(event, false)
+        return event.type() != EventType.OK || scan(event, false)
                 ? event
                 : new Event(
                         -1, EventType.INFO, event.process(), event.function(), null, event.time(), null, event.extra());
     }
 
     /** Records the writes of an invocation. For a completion, returns whether all values read were recorded. */
-    private boolean look(Event event, boolean invocation) {
+    private boolean scan(Event event, boolean invocation) {
         if (!(event.value() instanceof List<?> value)) {
             return true;
         }

@@ -29,15 +29,15 @@ record BrokenPromises(List<String> kept, Map<String, Invalid> broken, List<Strin
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         broken.forEach((name, verdict) -> {
-            story.add(name + ": " + verdict.witness().summary());
-            verdict.witness().story().forEach(line -> story.add("  " + line));
+            lines.add(name + ": " + verdict.witness().summary());
+            verdict.witness().story().forEach(line -> lines.add("  " + line));
         });
         if (!undecided.isEmpty()) {
-            story.add("undecided: " + String.join(", ", undecided));
+            lines.add("undecided: " + String.join(", ", undecided));
         }
-        return story;
+        return lines;
     }
 
     @Override

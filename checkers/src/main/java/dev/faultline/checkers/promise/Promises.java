@@ -102,9 +102,9 @@ public final class Promises {
     }
 
     private List<Promise> registers(KeyBy keyBy) {
-        List<Promise> promises = new ArrayList<>();
+        List<Promise> guarantees = new ArrayList<>();
         // Each key may be sequentially consistent while the keys together violate session guarantees.
-        promises.add(linearizable(
+        guarantees.add(linearizable(
                 "register",
                 keyBy,
                 SEQUENTIAL,
@@ -112,33 +112,33 @@ public final class Promises {
                 Causality.CAUSAL.word(),
                 Causality.CAUSAL_CONVERGENCE.word(),
                 CONVERGENCE));
-        promises.add(new Promise(
+        guarantees.add(new Promise(
                 SEQUENTIAL,
                 Sequential.of(register()).keyBy(keyBy),
                 keyBy.equals(KeyBy.NONE)
                         ? Set.of(Causality.CAUSAL.word(), Causality.CAUSAL_CONVERGENCE.word())
                         : Set.of()));
-        promises.add(Promise.of(Regularity.NAME, Regularity.of(register()).keyBy(keyBy)));
-        promises.add(causal(Causality.CAUSAL, keyBy, Causality.PRAM.word(), Causality.CAUSAL_WEAK.word()));
-        promises.add(causal(Causality.CAUSAL_CONVERGENCE, keyBy, SESSIONS));
-        promises.add(Promise.of(
+        guarantees.add(Promise.of(Regularity.NAME, Regularity.of(register()).keyBy(keyBy)));
+        guarantees.add(causal(Causality.CAUSAL, keyBy, Causality.PRAM.word(), Causality.CAUSAL_WEAK.word()));
+        guarantees.add(causal(Causality.CAUSAL_CONVERGENCE, keyBy, SESSIONS));
+        guarantees.add(Promise.of(
                 SESSIONS,
                 SessionGuarantees.all().beginningAs(register()).keyBy(keyBy),
                 Stream.concat(
                                 Stream.of(Causality.CAUSAL_WEAK.word()),
                                 Arrays.stream(SessionGuarantee.values()).map(SessionGuarantee::word))
                         .toArray(String[]::new)));
-        promises.add(causal(Causality.PRAM, keyBy));
-        promises.add(causal(Causality.CAUSAL_WEAK, keyBy));
+        guarantees.add(causal(Causality.PRAM, keyBy));
+        guarantees.add(causal(Causality.CAUSAL_WEAK, keyBy));
         for (SessionGuarantee guarantee : SessionGuarantee.values()) {
-            promises.add(Promise.of(
+            guarantees.add(Promise.of(
                     guarantee.word(),
                     SessionGuarantees.of(guarantee).beginningAs(register()).keyBy(keyBy)));
         }
-        promises.add(Promise.of(
+        guarantees.add(Promise.of(
                 CONVERGENCE,
                 ConvergenceChecker.of(new CasRegister(null, nilIsAbsent)).keyBy(keyBy)));
-        return promises;
+        return guarantees;
     }
 
     private Register register() {

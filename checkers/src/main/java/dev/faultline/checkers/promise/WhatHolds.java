@@ -26,22 +26,22 @@ public final class WhatHolds implements Checker {
     /** The key of the finding's detail that lists the strongest satisfied guarantees. */
     public static final String KEPT = "keeps";
 
-    private final Map<String, Promise> promises = new LinkedHashMap<>();
+    private final Map<String, Promise> guarantees = new LinkedHashMap<>();
 
     /**
      * Creates a checker for the given guarantees.
      *
-     * @param promises the guarantees, each listed before those that it implies
+     * @param guarantees the guarantees, each listed before those that it implies
      */
-    public WhatHolds(List<Promise> promises) {
-        for (Promise promise : promises) {
-            if (this.promises.put(promise.name(), promise) != null) {
-                throw new IllegalArgumentException("promises: two are called " + promise.name());
+    public WhatHolds(List<Promise> guarantees) {
+        for (Promise guarantee : guarantees) {
+            if (this.guarantees.put(guarantee.name(), guarantee) != null) {
+                throw new IllegalArgumentException("promises: two are called " + guarantee.name());
             }
         }
-        for (Promise promise : promises) {
-            if (!this.promises.keySet().containsAll(promise.includes())) {
-                throw new IllegalArgumentException("promises: " + promise.name() + " includes one that is not there");
+        for (Promise guarantee : guarantees) {
+            if (!this.guarantees.keySet().containsAll(guarantee.includes())) {
+                throw new IllegalArgumentException("promises: " + guarantee.name() + " includes one that is not there");
             }
         }
     }
@@ -53,7 +53,7 @@ public final class WhatHolds implements Checker {
 
     @Override
     public String claim() {
-        return "keep all of " + String.join(", ", promises.keySet());
+        return "keep all of " + String.join(", ", guarantees.keySet());
     }
 
     @Override
@@ -65,14 +65,14 @@ public final class WhatHolds implements Checker {
     public Finding find(History history) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         Set<String> implied = new HashSet<>();
-        for (Promise promise : promises.values()) {
-            if (implied.contains(promise.name())) {
+        for (Promise guarantee : guarantees.values()) {
+            if (implied.contains(guarantee.name())) {
                 continue;
             }
-            Verdict verdict = Substance.check(promise.checker(), history);
-            verdicts.put(promise.name(), verdict);
+            Verdict verdict = Substance.check(guarantee.checker(), history);
+            verdicts.put(guarantee.name(), verdict);
             if (verdict instanceof Valid) {
-                implied.addAll(below(promise.name()));
+                implied.addAll(below(guarantee.name()));
             }
         }
         verdicts.keySet().removeAll(implied);
@@ -132,7 +132,7 @@ public final class WhatHolds implements Checker {
     }
 
     private Set<String> includes(String name) {
-        Promise promise = promises.get(name);
-        return promise == null ? Set.of() : promise.includes();
+        Promise guarantee = guarantees.get(name);
+        return guarantee == null ? Set.of() : guarantee.includes();
     }
 }

@@ -55,13 +55,13 @@ final class ForgottenKeys {
                 return Optional.of(new KeyBy(":" + name));
             }
         }
-        return tuples && (!areBeside(history, sample) || repeats(history, sample, "key"))
+        return tuples && (!areInOwnField(history, sample) || repeats(history, sample, "key"))
                 ? Optional.of(KeyBy.VALUE_TUPLE)
                 : Optional.empty();
     }
 
     /** Whether operations have a field for their key, even if all have the same key. */
-    static boolean areBeside(History history, List<Operation> sample) {
+    static boolean areInOwnField(History history, List<Operation> sample) {
         return sample.stream().anyMatch(operation -> history.extra(operation.invokedRank(), "key") != null);
     }
 
@@ -78,7 +78,7 @@ final class ForgottenKeys {
      * that beyond doubt: a compare-and-set {@code [old nil]} looks the same.
      */
     private static boolean valuesHaveKeys(History history, List<Operation> sample) {
-        boolean asked = false;
+        boolean queried = false;
         boolean read = false;
         int keyless = 0;
         for (Operation operation : sample) {
@@ -86,14 +86,14 @@ final class ForgottenKeys {
                     && (value.size() == 2
                             || (value.size() == 3 && operation.function().equals("cas"))) // [key old new]
                     && value.get(0) != null) {
-                boolean asks = operation.isOk() && value.get(1) == null;
-                asked |= asks;
-                read |= asks && AbsentReads.isRead(operation.function());
+                boolean isQuery = operation.isOk() && value.get(1) == null;
+                queried |= isQuery;
+                read |= isQuery && AbsentReads.isRead(operation.function());
             } else {
                 keyless++;
             }
         }
-        return read ? 2 * keyless < sample.size() : asked && keyless == 0 && areTuples(history);
+        return read ? 2 * keyless < sample.size() : queried && keyless == 0 && areTuples(history);
     }
 
     private static boolean areTuples(History history) {

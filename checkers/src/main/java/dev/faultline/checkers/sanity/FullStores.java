@@ -33,8 +33,8 @@ final class FullStores {
         }
         // If the store was not empty, the first non-linearizable operation began before any write to its key had
         // completed.
-        int begun = suspect.misfit().map(Operation::invokedRank).orElse(-1);
-        if (suspect.misfitsObject().stream()
+        int begun = suspect.badOp().map(Operation::invokedRank).orElse(-1);
+        if (suspect.objectOfBadOp().stream()
                 .anyMatch(other ->
                         other.completedRank() < begun && register.access(other).puts())) {
             return Optional.empty();

@@ -32,14 +32,14 @@ public final class Hints {
     /**
      * The likely mistake behind a verdict on one object, or on each of several.
      *
-     * @param late polled before each slow attempt; true ends the search
+     * @param timedOut polled before each slow attempt; true ends the search
      */
     public static Optional<Hint> of(
-            History history, Model<?> model, KeyBy keyBy, Verdict verdict, BooleanSupplier late) {
-        if (late.getAsBoolean()) {
+            History history, Model<?> model, KeyBy keyBy, Verdict verdict, BooleanSupplier timedOut) {
+        if (timedOut.getAsBoolean()) {
             return Optional.empty();
         }
-        Suspect suspect = new Suspect(history, model, keyBy, verdict, late);
+        Suspect suspect = new Suspect(history, model, keyBy, verdict, timedOut);
         if (verdict instanceof Valid) {
             return VanishedValues.hint(suspect);
         }
@@ -50,8 +50,8 @@ public final class Hints {
     }
 
     /** The likely mistake behind a valid verdict on a key-value store whose gets of nil were left out: one shows a lost value. */
-    public static Optional<Hint> ofIgnoredNils(History history, Model<?> model, KeyBy keyBy, BooleanSupplier late) {
-        return VanishedValues.ofStore(new Suspect(history, model, keyBy, Verdict.valid(), late));
+    public static Optional<Hint> ofIgnoredNils(History history, Model<?> model, KeyBy keyBy, BooleanSupplier timedOut) {
+        return VanishedValues.ofStore(new Suspect(history, model, keyBy, Verdict.valid(), timedOut));
     }
 
     /** The likely mistake behind an invalid verdict on a set: its elements were added as one type and read as another. */

@@ -48,8 +48,8 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
             return of(functions, names, operations -> true);
         }
 
-        static Kind of(String functions, String names, Predicate<List<Operation>> looks) {
-            return new Kind(Set.of(functions.split(" ")), looks, List.of(names.split(" ")));
+        static Kind of(String functions, String names, Predicate<List<Operation>> matches) {
+            return new Kind(Set.of(functions.split(" ")), matches, List.of(names.split(" ")));
         }
     }
 
@@ -120,25 +120,25 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
             }
         }
         KeyBy keyBy = keys(history, operations, used);
-        boolean beside = !keyBy.equals(KeyBy.NONE) || hasOneKey(history, operations);
+        boolean keyInField = !keyBy.equals(KeyBy.NONE) || hasOneKey(history, operations);
         List<Operation> plain = keyBy.equals(KeyBy.VALUE_TUPLE)
                 ? operations.stream().map(Operation::withoutKey).toList()
-                : beside ? withOpaqueValues(operations) : operations;
+                : keyInField ? withOpaqueValues(operations) : operations;
         return KINDS.stream()
                 .filter(kind -> kind.functions.containsAll(used) && kind.looks.test(plain))
                 .filter(kind -> !kind.names.contains("long-fork") || writesKeysOnce(history.judged()))
-                .filter(kind -> !beside || !kind.names.contains("map"))
+                .filter(kind -> !keyInField || !kind.names.contains("map"))
                 .findFirst()
                 .map(kind -> of(kind.names, keyBy));
     }
 
     /** Whether there is a key beside the values, unless gets ask for a key in their values as well. */
     private static boolean hasOneKey(History history, List<Operation> operations) {
-        return ForgottenKeys.areBeside(history, operations)
-                && operations.stream().noneMatch(call -> call.function().equals("get") && asksForKey(call));
+        return ForgottenKeys.areInOwnField(history, operations)
+                && operations.stream().noneMatch(call -> call.function().equals("get") && hasKeyArgument(call));
     }
 
-    private static boolean asksForKey(Operation get) {
+    private static boolean hasKeyArgument(Operation get) {
         return get.argument() instanceof List<?> pair && pair.size() == 2 && pair.get(1) == null;
     }
 

@@ -76,7 +76,7 @@ public record Stats(Set<String> expected) implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return judge(count(history));
+        return decide(count(history));
     }
 
     @Override
@@ -88,10 +88,10 @@ public record Stats(Set<String> expected) implements Checker {
         details.put(
                 "all", counts.values().stream().reduce(Counts.NONE, Counts::and).toData());
         details.put("byFunction", byFunction);
-        return new Finding(name(), judge(counts), details);
+        return new Finding(name(), decide(counts), details);
     }
 
-    private Verdict judge(Map<String, Counts> counts) {
+    private Verdict decide(Map<String, Counts> counts) {
         Set<String> functions = new TreeSet<>(expected);
         functions.addAll(counts.keySet());
         if (functions.isEmpty()) {

@@ -35,7 +35,7 @@ public final class Substance {
         if (!(finding.verdict() instanceof Valid)) {
             return finding;
         }
-        return lacking(checker, history)
+        return whatIsMissing(checker, history)
                 .map(cause ->
                         new Finding(finding.checker(), Unknown.Kind.NOTHING_TESTED.because(cause), finding.details()))
                 .orElse(finding);
@@ -46,7 +46,7 @@ public final class Substance {
         return find(checker, history).verdict();
     }
 
-    private static Optional<String> lacking(Checker checker, History history) {
+    private static Optional<String> whatIsMissing(Checker checker, History history) {
         if (history.operations().isEmpty()) {
             return Optional.of(withoutOperations(history));
         }
@@ -57,7 +57,7 @@ public final class Substance {
             return Optional.of(
                     "nothing was stored, so nothing was tested: no write succeeded, and every read found no value");
         }
-        return checker instanceof TellsVacuity knowing ? knowing.vacuity(history) : Optional.empty();
+        return checker instanceof TellsVacuity source ? source.vacuity(history) : Optional.empty();
     }
 
     /**

@@ -34,15 +34,15 @@ record Suspect(History history, Model<?> model, KeyBy keyBy, Verdict verdict, Bo
     }
 
     /** The first non-linearizable operation, without its key. */
-    Optional<Operation> misfit() {
+    Optional<Operation> badOp() {
         return verdict instanceof Invalid invalid && invalid.witness() instanceof LinearizabilityWitness witness
                 ? Optional.of(witness.misfit())
                 : Optional.empty();
     }
 
-    /** The operations of the object on which the {@link #misfit} was invoked, without their key; none where there is no misfit. */
-    List<Operation> misfitsObject() {
-        int rank = misfit().map(Operation::invokedRank).orElse(-1);
+    /** The operations of the object on which the {@link #badOp} was invoked, without their key; empty if none. */
+    List<Operation> objectOfBadOp() {
+        int rank = badOp().map(Operation::invokedRank).orElse(-1);
         return rank < 0
                 ? List.of()
                 : objects().values().stream()
@@ -102,8 +102,8 @@ record Suspect(History history, Model<?> model, KeyBy keyBy, Verdict verdict, Bo
         }
     }
 
-    private boolean isValid(Model<?> asked, History of) {
-        return check(asked).check(of) instanceof Valid;
+    private boolean isValid(Model<?> variant, History of) {
+        return check(variant).check(of) instanceof Valid;
     }
 
     /** Whether another interpretation of the history would be invalid on that other model. */
@@ -113,8 +113,8 @@ record Suspect(History history, Model<?> model, KeyBy keyBy, Verdict verdict, Bo
 
     private <S extends Model<S>> Linearizability<S> check(Model<?> any) {
         @SuppressWarnings("unchecked") // Every model S implements Model<S>.
-        S asked = (S) any;
-        return Linearizability.of(asked)
+        S state = (S) any;
+        return Linearizability.of(state)
                 .keyBy(keyBy)
                 .budget(Budget.steps(STEPS).deadline(late))
                 .unexplained();

@@ -50,9 +50,9 @@ final class UnwrittenValues {
             return ofRegisters(suspect, suspect.history().judged());
         }
         if (!(heldBy(suspect.model()) instanceof HoldsOneValue register)) {
-            return suspect.misfit()
-                    .flatMap(misfit -> otherType(suspect, misfit))
-                    .or(() -> suspect.misfit()
+            return suspect.badOp()
+                    .flatMap(badOp -> otherType(suspect, badOp))
+                    .or(() -> suspect.badOp()
                             .filter(suspect.model()::changesNothing)
                             .filter(read -> comesFirst(suspect, read))
                             .map(Operation::value)
@@ -61,12 +61,12 @@ final class UnwrittenValues {
         if (!register.isWritten()) {
             return Optional.empty();
         }
-        Operation misfit = suspect.misfit().orElse(null);
-        Object found = misfit == null ? null : register.access(misfit).needed();
-        if (misfit == null || found == null) {
+        Operation badOp = suspect.badOp().orElse(null);
+        Object found = badOp == null ? null : register.access(badOp).needed();
+        if (badOp == null || found == null) {
             return Optional.empty();
         }
-        if (wasWritten(suspect, register, misfit)) {
+        if (wasWritten(suspect, register, badOp)) {
             return Optional.empty();
         }
         List<Operation> operations = suspect.operations();
@@ -87,7 +87,7 @@ final class UnwrittenValues {
 
     /** Whether the read may have observed the initial state, because no update had completed when it began. */
     private static boolean comesFirst(Suspect suspect, Operation read) {
-        return suspect.misfitsObject().stream()
+        return suspect.objectOfBadOp().stream()
                 .noneMatch(other -> other.completedRank() < read.invokedRank()
                         && !suspect.model().changesNothing(other));
     }
@@ -102,11 +102,11 @@ final class UnwrittenValues {
     }
 
     /** Whether a write of the observed value began before the non-linearizable operation completed. */
-    private static boolean wasWritten(Suspect suspect, HoldsOneValue register, Operation misfit) {
-        Object found = register.access(misfit).needed();
+    private static boolean wasWritten(Suspect suspect, HoldsOneValue register, Operation badOp) {
+        Object found = register.access(badOp).needed();
         boolean tuples = suspect.keyBy().equals(KeyBy.VALUE_TUPLE);
         return suspect.history().judged().stream()
-                .takeWhile(operation -> operation.invokedRank() < misfit.completedRank())
+                .takeWhile(operation -> operation.invokedRank() < badOp.completedRank())
                 .anyMatch(
                         operation -> Objects.equals(put(register, tuples ? operation.withoutKey() : operation), found));
     }
@@ -137,10 +137,10 @@ final class UnwrittenValues {
     }
 
     /** For stores and collections, whose updates take the values that reads return. */
-    private static Optional<Hint> otherType(Suspect suspect, Operation misfit) {
+    private static Optional<Hint> otherType(Suspect suspect, Operation badOp) {
         UnaryOperator<Operation> plain = call -> suspect.model() instanceof KeyValueMap ? call.withoutKey() : call;
-        Object found = plain.apply(misfit).value();
-        List<Object> written = suspect.misfitsObject().stream()
+        Object found = plain.apply(badOp).value();
+        List<Object> written = suspect.objectOfBadOp().stream()
                 .filter(call -> !suspect.model().changesNothing(call))
                 .map(plain)
                 .flatMap(call -> Stream.ofNullable(call.argument()))
@@ -152,7 +152,7 @@ final class UnwrittenValues {
         return written.filter(Objects::nonNull)
                 .filter(put -> !put.equals(found) && plain(put).equals(plain(found)))
                 .findFirst()
-                .map(put -> alike(found, put));
+                .map(put -> typeMismatch(found, put));
     }
 
     /** Detects that all values read have one type and all values written another, even if no two of them match. */
@@ -161,7 +161,7 @@ final class UnwrittenValues {
         Map<String, Object> written = types(parts, true);
         return read.size() != 1 || written.size() != 1 || read.keySet().equals(written.keySet())
                 ? Optional.empty()
-                : Optional.of(alike(
+                : Optional.of(typeMismatch(
                         read.values().iterator().next(),
                         written.values().iterator().next()));
     }
@@ -219,7 +219,7 @@ final class UnwrittenValues {
         return otherTypes(parts);
     }
 
-    private static Hint alike(Object read, Object written) {
+    private static Hint typeMismatch(Object read, Object written) {
         return Hint.recorded(
                 "the value read is " + type(read) + ", " + Edn.print(read) + ", but the value written is "
                         + type(written) + ", " + Edn.print(written),

@@ -195,7 +195,7 @@ final class OrderSearch<S extends Model<S>> {
         if (next == Transitions.ILLEGAL || orphans(op)) {
             return false;
         }
-        return order.operations.get(op).isOk() || (next != state && !alikeBefore(op));
+        return order.operations.get(op).isOk() || (next != state && !hasEarlierTwin(op));
     }
 
     /** Whether the operation replaces a value that is still required and cannot be written again. */
@@ -208,7 +208,7 @@ final class OrderSearch<S extends Model<S>> {
         return needs > 0 && putsLeft[value] == 0;
     }
 
-    private boolean alikeBefore(int op) {
+    private boolean hasEarlierTwin(int op) {
         for (int chain = 0; chain < order.chainOf[op]; chain++) {
             int other = next(chain);
             if (other != ProcessOrder.NONE && order.kindOf[other] == order.kindOf[op] && mayCome(other)) {

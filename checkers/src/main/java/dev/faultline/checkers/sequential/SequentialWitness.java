@@ -17,7 +17,7 @@ import java.util.Map;
  *     violation
  */
 public record SequentialWitness(String key, int operations, List<Operation> cycle) implements Witness {
-    private static final int OPERATIONS_TOLD = 12;
+    private static final int OPERATIONS_MAX = 12;
 
     public SequentialWitness {
         cycle = List.copyOf(cycle);
@@ -35,8 +35,8 @@ public record SequentialWitness(String key, int operations, List<Operation> cycl
 
     @Override
     public List<String> story() {
-        List<String> told = cycle.stream()
-                .limit(OPERATIONS_TOLD)
+        List<String> lines = cycle.stream()
+                .limit(OPERATIONS_MAX)
                 .map(operation -> operation.toString().replace("  ", " "))
                 .toList();
         return cycle.isEmpty()
@@ -44,14 +44,14 @@ public record SequentialWitness(String key, int operations, List<Operation> cycl
                 : List.of(
                         "the values that were read force each operation to precede the next, and the last to precede"
                                 + " the first: "
-                                + String.join(", ", told) + (told.size() < cycle.size() ? ", ..." : ""),
+                                + String.join(", ", lines) + (lines.size() < cycle.size() ? ", ..." : ""),
                         "so no order of all operations preserves each process's order and explains the reads");
     }
 
     @Override
     public List<Cited> cited() {
         return cycle.stream()
-                .limit(OPERATIONS_TOLD)
+                .limit(OPERATIONS_MAX)
                 .map(operation -> Cited.culprit(operation, "part of a dependency cycle"))
                 .toList();
     }

@@ -29,7 +29,7 @@ final class Accesses {
      * By access: whether it is a write of unknown outcome after which its process continued. Such a write follows the
      * process's earlier accesses but does not precede its later ones, because it may take effect at any time.
      */
-    final boolean[] aside;
+    final boolean[] excluded;
 
     /** By access: the last write before it in its session that is not aside, and the last read. */
     final int[] writeBefore;
@@ -76,7 +76,7 @@ final class Accesses {
         this.session = new int[size];
         this.key = new int[size];
         this.writer = new int[size];
-        this.aside = new boolean[size];
+        this.excluded = new boolean[size];
         this.writeBefore = new int[size];
         this.readBefore = new int[size];
         number(writers);
@@ -102,7 +102,7 @@ final class Accesses {
                 writer[access] = found == NONE ? BEGINNING : accessOf[found];
             } else {
                 writer[access] = access;
-                aside[access] = steps.kinds[step] == Kind.CRASHED_WRITE && access + 1 < first[session[access] + 1];
+                excluded[access] = steps.kinds[step] == Kind.CRASHED_WRITE && access + 1 < first[session[access] + 1];
             }
         }
     }
@@ -111,7 +111,7 @@ final class Accesses {
         for (int access = 0; access < writer.length; access++) {
             int before = access == first[session[access]] ? NONE : access - 1;
             boolean write = before != NONE && isWrite(before);
-            writeBefore[access] = before == NONE || (write && !aside[before]) ? before : writeBefore[before];
+            writeBefore[access] = before == NONE || (write && !excluded[before]) ? before : writeBefore[before];
             readBefore[access] = before == NONE || !write ? before : readBefore[before];
         }
     }
@@ -134,7 +134,7 @@ final class Accesses {
 
     /** Whether one access came before another in the same session. */
     boolean isBefore(int access, int later) {
-        return access < later && session[access] == session[later] && !aside[access];
+        return access < later && session[access] == session[later] && !excluded[access];
     }
 
     /** The position of the access in invocation order. */

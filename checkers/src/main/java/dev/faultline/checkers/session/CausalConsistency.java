@@ -80,7 +80,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
 
     @Override
     public Verdict check(History history) {
-        return registers.judge(history, name(), this::judge, several -> judgeWhole(history, several));
+        return registers.check(history, name(), this::decide, several -> checkWhole(history, several));
     }
 
     /**
@@ -88,7 +88,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
      * implies the weakest. A history that satisfies PRAM or causal memory but is not serializable therefore gets
      * UNKNOWN.
      */
-    private Verdict judgeWhole(History history, Operation several) {
+    private Verdict checkWhole(History history, Operation several) {
         boolean converging = level == Causality.CAUSAL_CONVERGENCE;
         Verdict whole = converging || level == Causality.CAUSAL_WEAK
                 ? CausalTransactions.check(history, name())
@@ -118,7 +118,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         return registers.vacuity(history);
     }
 
-    private Verdict judge(Accesses accesses) {
+    private Verdict decide(Accesses accesses) {
         if (level == Causality.PRAM) {
             return bySession(accesses);
         }
@@ -126,22 +126,22 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         if (walked.tooWide()) {
             return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
         }
-        Older older = walked.older();
-        if (!walked.circle().isEmpty() || older.hasMiss()) {
-            WriteOrder order = new WriteOrder(accesses, ALL, older);
-            Telling telling = new Telling(accesses, name(), older, order, false);
+        Older constraints = walked.older();
+        if (!walked.circle().isEmpty() || constraints.hasMiss()) {
+            WriteOrder order = new WriteOrder(accesses, ALL, constraints);
+            Telling explainer = new Telling(accesses, name(), constraints, order, false);
             return Verdict.invalid(
                     walked.circle().isEmpty()
-                            ? telling.missed(older.missed(), older.misreading())
-                            : telling.causes(walked.circle()));
+                            ? explainer.missed(constraints.missed(), constraints.misreading())
+                            : explainer.causes(walked.circle()));
         }
         // If the reads impose no extra order on the writes, there can be no cycle.
-        if (level == Causality.CAUSAL_WEAK || older.size() == 0) {
+        if (level == Causality.CAUSAL_WEAK || constraints.size() == 0) {
             return Verdict.valid();
         }
         return level == Causality.CAUSAL
                 ? bySession(accesses)
-                : inOneOrder(accesses, older, EVERY_SESSION).orElse(Verdict.valid());
+                : inOneOrder(accesses, constraints, EVERY_SESSION).orElse(Verdict.valid());
     }
 
     private Verdict bySession(Accesses accesses) {
@@ -167,7 +167,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         int many = accesses.size() / 4;
         int begun = first;
         for (int session = first; session < end; session++) {
-            Older older = view.of(session);
+            Older constraints = view.of(session);
             if (view.isOverBudget()) {
                 return Optional.of(
                         Unknown.Kind.LIMIT.because("the search reached its limit of " + budget.steps() + " steps"));
@@ -176,14 +176,14 @@ public final class CausalConsistency implements Checker, TellsVacuity {
                 return Optional.of(
                         Unknown.Kind.LIMIT.because("the search stopped before it had checked every session"));
             }
-            if (older.hasMiss() || end - first == 1 || older.size() > many) {
-                Optional<Verdict> broken = alone(session, older, accesses, view);
+            if (constraints.hasMiss() || end - first == 1 || constraints.size() > many) {
+                Optional<Verdict> broken = alone(session, constraints, accesses, view);
                 if (broken.isPresent()) {
                     return broken;
                 }
-                older.clear();
+                constraints.clear();
             }
-            together.addAll(older);
+            together.addAll(constraints);
             if (session + 1 < end && together.size() < many) {
                 continue;
             }
@@ -201,11 +201,11 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         return Optional.empty();
     }
 
-    private Optional<Verdict> alone(int session, Older older, Accesses accesses, SessionView view) {
+    private Optional<Verdict> alone(int session, Older constraints, Accesses accesses, SessionView view) {
         int reader = level == Causality.CAUSAL ? EVERY_SESSION : session;
-        Optional<Verdict> broken = inOneOrder(accesses, older, reader);
+        Optional<Verdict> broken = inOneOrder(accesses, constraints, reader);
         return broken.isPresent()
-                ? inOneOrder(accesses, older.first(view.plain()), reader).or(() -> broken)
+                ? inOneOrder(accesses, constraints.first(view.plain()), reader).or(() -> broken)
                 : broken;
     }
 
@@ -221,16 +221,16 @@ public final class CausalConsistency implements Checker, TellsVacuity {
     }
 
     /** Returns a violation if no order of the writes satisfies these pairs. */
-    private Optional<Verdict> inOneOrder(Accesses accesses, Older older, int reader) {
-        if (older.size() == 0 && !older.hasMiss()) {
+    private Optional<Verdict> inOneOrder(Accesses accesses, Older constraints, int reader) {
+        if (constraints.size() == 0 && !constraints.hasMiss()) {
             return Optional.empty();
         }
-        WriteOrder order = new WriteOrder(accesses, ALL, older, reader);
-        Telling telling = new Telling(accesses, name(), older, order, level != Causality.CAUSAL_CONVERGENCE);
-        if (older.hasMiss()) {
-            return Optional.of(Verdict.invalid(telling.missed(older.missed(), older.misreading())));
+        WriteOrder order = new WriteOrder(accesses, ALL, constraints, reader);
+        Telling explainer = new Telling(accesses, name(), constraints, order, level != Causality.CAUSAL_CONVERGENCE);
+        if (constraints.hasMiss()) {
+            return Optional.of(Verdict.invalid(explainer.missed(constraints.missed(), constraints.misreading())));
         }
-        IntArrayList circle = order.circle();
-        return circle.isEmpty() ? Optional.empty() : Optional.of(Verdict.invalid(telling.circle(circle)));
+        IntArrayList cycle = order.cycle();
+        return cycle.isEmpty() ? Optional.empty() : Optional.of(Verdict.invalid(explainer.cycle(cycle)));
     }
 }

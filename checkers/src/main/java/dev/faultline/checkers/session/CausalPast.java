@@ -37,7 +37,7 @@ final class CausalPast {
 
     private final Accesses accesses;
     private final boolean ofReads;
-    private final Older older;
+    private final Older constraints;
 
     /** By link: its chain and position. In chains of reads, a write has those of its session's next link. */
     private final int[] chain;
@@ -51,7 +51,7 @@ final class CausalPast {
     private final int[] depth;
 
     /** By write: the clock of what was visible to it, or null until the traversal reaches it. */
-    private final @Nullable Clock[] sight;
+    private final @Nullable Clock[] visible;
 
     /** By register and clock block: each chain's last link on that register. */
     private final int[] @Nullable [][] latest;
@@ -84,13 +84,13 @@ final class CausalPast {
         int sessions = accesses.sessions();
         this.accesses = accesses;
         this.ofReads = ofReads;
-        this.older = new Older(accesses);
+        this.constraints = new Older(accesses);
         this.chain = new int[size];
         this.place = new int[size];
         this.previous = new int[size];
         this.jump = new int[size];
         this.depth = new int[size];
-        this.sight = new Clock[size];
+        this.visible = new Clock[size];
         this.latest = new int[accesses.keys][][];
         this.now = new Clock[sessions];
         this.own = filled(sessions);
@@ -130,13 +130,13 @@ final class CausalPast {
 
     private Walked walk() {
         for (int access = 0; access < matters.length; access++) {
-            if (accesses.writer[access] != BEGINNING && !accesses.aside[access] && !isLast(access)) {
+            if (accesses.writer[access] != BEGINNING && !accesses.excluded[access] && !isLast(access)) {
                 matters[accesses.writer[access]] = true;
             }
         }
         for (int session = now.length - 1; session >= 0; session--) {
             for (int access = accesses.first[session]; access < accesses.first[session + 1]; access++) {
-                lastLink[session] = isLink(access) && !accesses.aside[access] ? access : lastLink[session];
+                lastLink[session] = isLink(access) && !accesses.excluded[access] ? access : lastLink[session];
             }
             runnable.add(session);
         }
@@ -144,7 +144,7 @@ final class CausalPast {
             advance(runnable.popInt());
         }
         boolean tooWide = cells > CELLS_MAX;
-        return new Walked(older, tooWide ? new IntArrayList() : circle(), tooWide);
+        return new Walked(constraints, tooWide ? new IntArrayList() : cycle(), tooWide);
     }
 
     private boolean isLink(int access) {
@@ -164,7 +164,7 @@ final class CausalPast {
             int writer = accesses.writer[access];
             if (writer == access) {
                 write(session, access);
-            } else if (writer == BEGINNING || sight[writer] != null) {
+            } else if (writer == BEGINNING || visible[writer] != null) {
                 read(session, access);
             } else {
                 next[session] = access;
@@ -183,19 +183,19 @@ final class CausalPast {
         if (ofReads) {
             chain[write] = own[session];
             place[write] = own[session] == NONE ? 0 : lengths.getInt(own[session]);
-            sight[write] = now[session];
+            visible[write] = now[session];
         } else if (!isLink(write)) {
             chain[write] = NONE;
-            sight[write] = withOwn(session);
-        } else if (accesses.aside[write]) {
+            visible[write] = withOwn(session);
+        } else if (accesses.excluded[write]) {
             Clock all = withOwn(session);
-            int apart = chainFor(all);
-            append(apart, write);
-            free.add(apart);
-            sight[write] = all;
+            int ownChain = chainFor(all);
+            append(ownChain, write);
+            free.add(ownChain);
+            visible[write] = all;
         } else {
             appendOwn(session, write);
-            sight[write] = now[session];
+            visible[write] = now[session];
         }
         for (int waits = waiting[write]; waits != NONE; waits = waitingToo[waits]) {
             runnable.add(waits);
@@ -217,14 +217,14 @@ final class CausalPast {
         int of = chain[write];
         int upTo = place[write] + (ofReads ? 0 : 1);
         if (ofReads || seen(session, of) < upTo) {
-            Clock all = now[session].join(sightOf(write), of, upTo);
+            Clock all = now[session].join(clockOf(write), of, upTo);
             cells += all.size();
             now[session] = all;
         }
     }
 
-    private Clock sightOf(int write) {
-        Clock clock = write == BEGINNING ? Clock.ZERO : sight[write];
+    private Clock clockOf(int write) {
+        Clock clock = write == BEGINNING ? Clock.ZERO : visible[write];
         return clock == null ? Clock.ZERO : clock;
     }
 
@@ -238,7 +238,7 @@ final class CausalPast {
      */
     private void compare(int session, int read) {
         int found = accesses.writer[read];
-        Clock before = sightOf(found);
+        Clock before = clockOf(found);
         Clock mine = now[session];
         int chainOfFound = found == BEGINNING ? NONE : chain[found];
         int ownBlock = own[session] >> Clock.BITS;
@@ -276,17 +276,17 @@ final class CausalPast {
         if (link == NONE || place[link] < from || accesses.writer[link] == found || isCovered(link)) {
             return;
         }
-        if (found != BEGINNING && !ofReads && isInSight(found, link)) {
-            older.miss(link, read);
+        if (found != BEGINNING && !ofReads && isVisible(found, link)) {
+            constraints.miss(link, read);
         } else {
-            older.add(accesses.writer[link], read);
+            constraints.add(accesses.writer[link], read);
         }
     }
 
     /** Whether the write was visible to one already compared with this read, whose constraint subsumes it. */
     private boolean isCovered(int link) {
         for (int i = 0; i < coverings; i++) {
-            if (isInSight(link, covering[i])) {
+            if (isVisible(link, covering[i])) {
                 return true;
             }
         }
@@ -297,9 +297,9 @@ final class CausalPast {
     }
 
     /** Whether a write was visible to another. */
-    private boolean isInSight(int write, int later) {
+    private boolean isVisible(int write, int later) {
         int of = chain[write];
-        return of == chain[later] ? place[write] < place[later] : sightOf(later).count(of) > place[write];
+        return of == chain[later] ? place[write] < place[later] : clockOf(later).count(of) > place[write];
     }
 
     private void appendOwn(int session, int link) {
@@ -380,14 +380,14 @@ final class CausalPast {
      * Returns a causal cycle among the blocked sessions, or an empty list. The cycle lists a write, the read that waits
      * for it, a later write of that reader's session, and so on.
      */
-    private IntArrayList circle() {
+    private IntArrayList cycle() {
         int at = NONE;
         for (int session = 0; session < next.length; session++) {
             at = next[session] < accesses.first[session + 1] ? session : at;
         }
-        IntArrayList circle = new IntArrayList();
+        IntArrayList cycle = new IntArrayList();
         if (at == NONE) {
-            return circle;
+            return cycle;
         }
         boolean[] passed = new boolean[next.length];
         while (!passed[at]) {
@@ -396,11 +396,11 @@ final class CausalPast {
         }
         int start = at;
         do {
-            circle.add(next[at]);
-            circle.add(accesses.writer[next[at]]);
+            cycle.add(next[at]);
+            cycle.add(accesses.writer[next[at]]);
             at = accesses.session[accesses.writer[next[at]]];
         } while (at != start);
-        Collections.reverse(circle);
-        return circle;
+        Collections.reverse(cycle);
+        return cycle;
     }
 }

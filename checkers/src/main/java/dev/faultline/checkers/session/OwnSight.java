@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class OwnSight {
     private final Accesses accesses;
-    private final Older older;
+    private final Older constraints;
 
     /** By register: the session's last write, the write that it read last, and its next read; valid where {@link #stamp} is the session. */
     private final int[] lastWrite;
@@ -26,7 +26,7 @@ final class OwnSight {
 
     private OwnSight(Accesses accesses) {
         this.accesses = accesses;
-        this.older = new Older(accesses);
+        this.constraints = new Older(accesses);
         this.lastWrite = new int[accesses.keys];
         this.lastRead = new int[accesses.keys];
         this.nextRead = new int[accesses.keys];
@@ -39,17 +39,17 @@ final class OwnSight {
      * @param ordered whether a register is known to apply each session's writes in session order
      */
     static Older of(Accesses accesses, Set<SessionGuarantee> guarantees, boolean ordered) {
-        OwnSight sight = new OwnSight(accesses);
-        sight.compareWithOwn(guarantees, ordered);
+        OwnSight constraints = new OwnSight(accesses);
+        constraints.compareWithOwn(guarantees, ordered);
         if (guarantees.contains(SessionGuarantee.MONOTONIC_WRITES)) {
-            sight.compareWithOthers();
+            constraints.compareWithOthers();
         }
-        return sight.older;
+        return constraints.constraints;
     }
 
     /** Adds the constraints that each session's writes to a register are in session order. */
-    static void addOwnOrder(Accesses accesses, Older older) {
-        older.addAll(of(accesses, EnumSet.noneOf(SessionGuarantee.class), true));
+    static void addOwnOrder(Accesses accesses, Older constraints) {
+        constraints.addAll(of(accesses, EnumSet.noneOf(SessionGuarantee.class), true));
     }
 
     private void compareWithOwn(Set<SessionGuarantee> guarantees, boolean ordered) {
@@ -62,12 +62,12 @@ final class OwnSight {
             int found = accesses.writer[access];
             boolean write = found == access;
             if ((write ? ordered : ofWrites) && lastWrite[key] != NONE && lastWrite[key] != found) {
-                older.add(lastWrite[key], access);
+                constraints.add(lastWrite[key], access);
             }
             if (!write && ofReads && lastRead[key] != NONE && lastRead[key] != found) {
-                older.add(lastRead[key], access);
+                constraints.add(lastRead[key], access);
             }
-            if (write && !accesses.aside[access]) {
+            if (write && !accesses.excluded[access]) {
                 lastWrite[key] = access;
             } else if (!write && found != BEGINNING) {
                 lastRead[key] = found;
@@ -122,13 +122,13 @@ final class OwnSight {
 
     private void compare(int write, int read, int session, int[] taken) {
         int key = accesses.key[write];
-        boolean brought = accesses.isWrite(write) && !accesses.aside[write];
+        boolean brought = accesses.isWrite(write) && !accesses.excluded[write];
         if (!brought || taken[key] == read || stamp[key] != session) {
             return;
         }
         taken[key] = read;
         if (accesses.writer[nextRead[key]] != write) {
-            older.add(write, nextRead[key]);
+            constraints.add(write, nextRead[key]);
         }
     }
 }

@@ -26,8 +26,8 @@ record Registers(KeyBy keyBy, Register each) {
     /**
      * Checks the accesses. VALID becomes UNKNOWN if ambiguous reads were left out or a transaction has several steps.
      */
-    Verdict judge(History history, String name, Function<Accesses, Verdict> model) {
-        return judge(history, name, model, Registers::onlyBySteps);
+    Verdict check(History history, String name, Function<Accesses, Verdict> model) {
+        return check(history, name, model, Registers::onlyBySteps);
     }
 
     /**
@@ -35,7 +35,7 @@ record Registers(KeyBy keyBy, Register each) {
      *
      * @param whole checks the transactions as units if their steps show no violation; it receives the first of them
      */
-    Verdict judge(History history, String name, Function<Accesses, Verdict> model, Function<Operation, Verdict> whole) {
+    Verdict check(History history, String name, Function<Accesses, Verdict> model, Function<Operation, Verdict> whole) {
         Steps steps;
         try {
             steps = Steps.of(history, keyBy, each);

@@ -50,11 +50,11 @@ import java.util.Set;
 public final class SessionGuarantees implements Checker, TellsVacuity {
     private static final String ALL = "session-guarantees";
 
-    private final Set<SessionGuarantee> asked;
+    private final Set<SessionGuarantee> required;
     private final Registers registers;
 
-    private SessionGuarantees(Set<SessionGuarantee> asked, Registers registers) {
-        this.asked = asked;
+    private SessionGuarantees(Set<SessionGuarantee> required, Registers registers) {
+        this.required = required;
         this.registers = registers;
     }
 
@@ -73,7 +73,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
 
     /** Returns a checker for several registers, whose keys are found as given. All registers are checked together. */
     public SessionGuarantees keyBy(KeyBy keyBy) {
-        return new SessionGuarantees(asked, new Registers(keyBy, registers.each()));
+        return new SessionGuarantees(required, new Registers(keyBy, registers.each()));
     }
 
     /**
@@ -81,22 +81,22 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      * {@link Register#ofNothing} a read of nil means that no value was stored. By default, reads of nil are ignored.
      */
     public SessionGuarantees beginningAs(Register each) {
-        return new SessionGuarantees(asked, new Registers(registers.keyBy(), each));
+        return new SessionGuarantees(required, new Registers(registers.keyBy(), each));
     }
 
     @Override
     public String name() {
-        return asked.size() == 1 ? asked.iterator().next().word() : ALL;
+        return required.size() == 1 ? required.iterator().next().word() : ALL;
     }
 
     @Override
     public String claim() {
-        return asked.size() == 1 ? asked.iterator().next().claim : "keep the four session guarantees";
+        return required.size() == 1 ? required.iterator().next().claim : "keep the four session guarantees";
     }
 
     @Override
     public Verdict check(History history) {
-        return registers.judge(history, name(), this::judge);
+        return registers.check(history, name(), this::decide);
     }
 
     /**
@@ -106,8 +106,8 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
     public Finding find(History history) {
         Verdict verdict = check(history);
         Map<String, Object> details = new LinkedHashMap<>();
-        if (asked.size() > 1 && verdict instanceof Invalid) {
-            for (SessionGuarantee guarantee : asked) {
+        if (required.size() > 1 && verdict instanceof Invalid) {
+            for (SessionGuarantee guarantee : required) {
                 SessionGuarantees alone = new SessionGuarantees(EnumSet.of(guarantee), registers);
                 details.put(guarantee.word(), alone.check(history).word());
             }
@@ -120,36 +120,36 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         return registers.vacuity(history);
     }
 
-    private Verdict judge(Accesses accesses) {
-        if (asked.size() > 1) {
-            Verdict verdict = judge(accesses, asked, name(), true);
+    private Verdict decide(Accesses accesses) {
+        if (required.size() > 1) {
+            Verdict verdict = decide(accesses, required, name(), true);
             if (verdict instanceof Invalid) {
-                for (SessionGuarantee guarantee : asked) {
-                    if (alone(accesses, guarantee) instanceof Invalid plainer) {
-                        return plainer;
+                for (SessionGuarantee guarantee : required) {
+                    if (alone(accesses, guarantee) instanceof Invalid simpler) {
+                        return simpler;
                     }
                 }
             }
             return verdict;
         }
-        return alone(accesses, asked.iterator().next());
+        return alone(accesses, required.iterator().next());
     }
 
     private static Verdict alone(Accesses accesses, SessionGuarantee guarantee) {
-        Set<SessionGuarantee> judged = EnumSet.of(guarantee);
+        Set<SessionGuarantee> checked = EnumSet.of(guarantee);
         boolean ofWrites =
                 guarantee == SessionGuarantee.MONOTONIC_WRITES || guarantee == SessionGuarantee.WRITES_FOLLOW_READS;
         if (ofWrites) {
-            if (judge(accesses, EnumSet.allOf(SessionGuarantee.class), ALL, true) instanceof Valid all) {
+            if (decide(accesses, EnumSet.allOf(SessionGuarantee.class), ALL, true) instanceof Valid all) {
                 return all; // This is the common case, and faster to check.
             }
-            judged.add(SessionGuarantee.MONOTONIC_READS);
+            checked.add(SessionGuarantee.MONOTONIC_READS);
         }
-        Verdict verdict = judge(accesses, judged, guarantee.word(), true);
+        Verdict verdict = decide(accesses, checked, guarantee.word(), true);
         if (ofWrites && verdict instanceof Invalid) {
             Set<SessionGuarantee> reads = EnumSet.of(SessionGuarantee.MONOTONIC_READS);
             boolean ordered = guarantee != SessionGuarantee.MONOTONIC_WRITES;
-            if (judge(accesses, reads, SessionGuarantee.MONOTONIC_READS.word(), ordered) instanceof Invalid without) {
+            if (decide(accesses, reads, SessionGuarantee.MONOTONIC_READS.word(), ordered) instanceof Invalid without) {
                 return Verdict.unknown(guarantee.word() + " cannot be checked because reads are not monotonic: "
                         + without.witness().summary());
             }
@@ -162,8 +162,8 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      *
      * @param ordered whether registers apply each session's writes in order, even if the guarantees do not require it
      */
-    private static Verdict judge(Accesses accesses, Set<SessionGuarantee> guarantees, String name, boolean ordered) {
-        Older older;
+    private static Verdict decide(Accesses accesses, Set<SessionGuarantee> guarantees, String name, boolean ordered) {
+        Older constraints;
         IntArrayList causes = new IntArrayList();
         if (guarantees.contains(SessionGuarantee.WRITES_FOLLOW_READS)) {
             boolean all = guarantees.contains(SessionGuarantee.MONOTONIC_WRITES);
@@ -171,27 +171,27 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
             if (walked.tooWide()) {
                 return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
             }
-            older = walked.older();
+            constraints = walked.older();
             causes = walked.circle();
             if (!all) {
-                OwnSight.addOwnOrder(accesses, older);
+                OwnSight.addOwnOrder(accesses, constraints);
             }
         } else {
-            older = OwnSight.of(accesses, guarantees, ordered);
+            constraints = OwnSight.of(accesses, guarantees, ordered);
         }
-        WriteOrder order = new WriteOrder(accesses, guarantees, older);
-        Telling telling = new Telling(accesses, name, older, order, false);
+        WriteOrder order = new WriteOrder(accesses, guarantees, constraints);
+        Telling explainer = new Telling(accesses, name, constraints, order, false);
         if (!causes.isEmpty()) {
-            return Verdict.invalid(telling.causes(causes));
+            return Verdict.invalid(explainer.causes(causes));
         }
-        if (older.hasMiss()) {
-            return Verdict.invalid(telling.missed(older.missed(), older.misreading()));
+        if (constraints.hasMiss()) {
+            return Verdict.invalid(explainer.missed(constraints.missed(), constraints.misreading()));
         }
-        IntArrayList circle = order.circleOfOneRegister();
-        if (circle == null) {
+        IntArrayList cycle = order.cycleOfOneRegister();
+        if (cycle == null) {
             return Unknown.Kind.LIMIT.because(
                     "the search for an order of each register's writes reached its step limit");
         }
-        return circle.isEmpty() ? Verdict.valid() : Verdict.invalid(telling.circle(circle));
+        return cycle.isEmpty() ? Verdict.valid() : Verdict.invalid(explainer.cycle(cycle));
     }
 }

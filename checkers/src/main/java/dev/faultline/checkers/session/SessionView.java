@@ -52,7 +52,7 @@ final class SessionView {
 
     private final IntArrayList taken = new IntArrayList();
     private final IntArrayList changed = new IntArrayList();
-    private final Older older;
+    private final Older constraints;
     private int session;
     private int visit;
     private int plain;
@@ -75,7 +75,7 @@ final class SessionView {
         this.lastPair = new int[size];
         this.nextRead = new int[accesses.keys];
         this.lastRead = new int[accesses.keys];
-        this.older = new Older(accesses);
+        this.constraints = new Older(accesses);
         Arrays.fill(stamp, NONE);
         Arrays.fill(nextRead, NONE);
         Arrays.fill(lastRead, NONE);
@@ -99,7 +99,7 @@ final class SessionView {
         forgetReads();
         session = newSession;
         visit++;
-        older.clear();
+        constraints.clear();
         pairBefore.clear();
         taken.clear();
         takeInOrder();
@@ -115,12 +115,12 @@ final class SessionView {
         for (int i = 0; i < taken.size(); i++) {
             compare(taken.getInt(i));
         }
-        plain = older.size();
+        plain = constraints.size();
         while (!changed.isEmpty() && !isOverBudget()) {
             pullAlong(changed.popInt());
         }
         changed.clear();
-        return older;
+        return constraints;
     }
 
     /** Whether a single order of all accesses satisfies these pairs, which may come from several sessions. */
@@ -142,13 +142,13 @@ final class SessionView {
     }
 
     private boolean isOwn(int access) {
-        return accesses.session[access] == session && !accesses.aside[access];
+        return accesses.session[access] == session && !accesses.excluded[access];
     }
 
     /** Gives each access the latest deadline that session order and its dependents allow. */
     private void takeInOrder() {
         for (int own = accesses.first[session]; own < accesses.first[session + 1]; own++) {
-            if (accesses.aside[own]) {
+            if (accesses.excluded[own]) {
                 continue;
             }
             if (accesses.writer[own] >= 0 && !accesses.isWrite(own)) {
@@ -207,15 +207,15 @@ final class SessionView {
 
     /** Records that the write is older than the one that the read returned, so its deadline can be no later. */
     private void add(int write, int read) {
-        if (older.add(write, read)) {
+        if (constraints.add(write, read)) {
             int newer = accesses.writer[read];
             pairBefore.add(lastPair[newer]);
-            lastPair[newer] = older.size() - 1;
-            hasten(write, deadline[newer]);
+            lastPair[newer] = constraints.size() - 1;
+            tightenDeadline(write, deadline[newer]);
         }
     }
 
-    private void hasten(int access, int before) {
+    private void tightenDeadline(int access, int before) {
         if (access >= 0 && !isOwn(access) && deadline[access] > before) {
             deadline[access] = before;
             changed.add(access);
@@ -225,13 +225,13 @@ final class SessionView {
     private void pullAlong(int access) {
         steps++;
         int before = deadline[access];
-        hasten(accesses.writeBefore[access], before);
+        tightenDeadline(accesses.writeBefore[access], before);
         if (causal) {
-            hasten(accesses.readBefore[access], before);
-            hasten(accesses.writer[access], before);
+            tightenDeadline(accesses.readBefore[access], before);
+            tightenDeadline(accesses.writer[access], before);
         }
         for (int pair = lastPair[access]; pair != NONE; pair = pairBefore.getInt(pair)) {
-            hasten(older.write(pair), before);
+            tightenDeadline(constraints.write(pair), before);
         }
         if (accesses.isWrite(access)) {
             int read = firstRead[access] == NONE ? lastRead[accesses.key[access]] : firstRead[access];

@@ -134,9 +134,9 @@ final class Steps {
             }
             boolean[] blank = new boolean[table.size()];
             for (int value = 0; value < blank.length; value++) {
-                Object thing = table.get(value);
-                blank[value] = thing == null && !each.nilIsValue();
-                initial[offsets[key] + value] = !blank[value] && Objects.equals(thing, beginning);
+                Object decoded = table.get(value);
+                blank[value] = decoded == null && !each.nilIsValue();
+                initial[offsets[key] + value] = !blank[value] && Objects.equals(decoded, beginning);
             }
             add(part, key, offsets[key], blank, numberAt, columns);
         }
@@ -190,15 +190,15 @@ final class Steps {
                 several = transactions.operation(transaction);
             }
             for (int step = transactions.first(transaction); step < end; step++) {
-                int thing = transactions.thing(step);
-                long keyAndThing = (long) transactions.key(step) << 32 | (thing & 0xffffffffL);
+                int decoded = transactions.thing(step);
+                long keyAndValue = (long) transactions.key(step) << 32 | (decoded & 0xffffffffL);
                 int size = numbers.size();
-                int value = numbers.computeIfAbsent(keyAndThing, unseen -> size);
-                boolean blank = thing == Transactions.NOTHING && !each.nilIsValue();
+                int value = numbers.computeIfAbsent(keyAndValue, unseen -> size);
+                boolean blank = decoded == Transactions.NOTHING && !each.nilIsValue();
                 if (value == size) {
                     initial[value] = beginning.isEmpty()
-                            ? thing == Transactions.NOTHING && !blank
-                            : transactions.shown(thing).equals(beginning);
+                            ? decoded == Transactions.NOTHING && !blank
+                            : transactions.shown(decoded).equals(beginning);
                 }
                 Kind kind = transactions.kind(step) == Transactions.WRITE
                         ? write(outcome)

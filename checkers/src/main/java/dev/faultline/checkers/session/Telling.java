@@ -19,24 +19,24 @@ import java.util.Set;
  */
 final class Telling {
     private static final int CITED_MAX = 20;
-    private static final int STORY_MAX = 24;
+    private static final int LINES_MAX = 24;
 
     private final Accesses accesses;
     private final String broken;
-    private final Older older;
+    private final Older constraints;
     private final WriteOrder order;
 
     /** Whether one pair of writes may be derived from another, as in the order of a single session. */
     private final boolean chained;
 
-    private final Set<Integer> toldPairs = new HashSet<>();
-    private final List<String> story = new ArrayList<>();
+    private final Set<Integer> shownPairs = new HashSet<>();
+    private final List<String> lines = new ArrayList<>();
     private final Map<Integer, Cited> cited = new LinkedHashMap<>();
 
-    Telling(Accesses accesses, String broken, Older older, WriteOrder order, boolean chained) {
+    Telling(Accesses accesses, String broken, Older constraints, WriteOrder order, boolean chained) {
         this.accesses = accesses;
         this.broken = broken;
-        this.older = older;
+        this.constraints = constraints;
         this.order = order;
         this.chained = chained;
     }
@@ -61,13 +61,13 @@ final class Telling {
         String sentence = missedOutright(write, read);
         int found = accesses.writer[read];
         if (found != BEGINNING && !accesses.isBefore(found, write)) {
-            tell(order.sight(found, write, 0), shown(found) + " is the older value: ");
+            explain(order.visibilityPath(found, write, 0), shown(found) + " is the older value: ");
         } else if (found != BEGINNING) {
-            story.add(shown(found) + " is the older value: " + who(found) + " wrote it before " + shown(write));
+            lines.add(shown(found) + " is the older value: " + who(found) + " wrote it before " + shown(write));
         }
         if (!isDirect(write, read)) {
-            WriteOrder.Path path = order.sight(write, read, chained ? older.size() : 0);
-            tell(path, "how " + shown(write) + " became visible to the reader: ");
+            WriteOrder.Path path = order.visibilityPath(write, read, chained ? constraints.size() : 0);
+            explain(path, "how " + shown(write) + " became visible to the reader: ");
             reasons(path);
         }
         cite(write, "was already visible to the reader", false);
@@ -75,63 +75,63 @@ final class Telling {
     }
 
     /** Explains a cycle of ordering constraints between writes. */
-    Witness circle(IntArrayList circle) {
+    Witness cycle(IntArrayList cycle) {
         int reads = 0;
         int last = 0;
-        for (int i = 0; i < circle.size(); i++) {
-            if (!accesses.isWrite(older.cause(circle.getInt(i)))) {
+        for (int i = 0; i < cycle.size(); i++) {
+            if (!accesses.isWrite(constraints.cause(cycle.getInt(i)))) {
                 reads++;
-                last = circle.getInt(i);
+                last = cycle.getInt(i);
             }
         }
-        if (circle.size() == 1) {
-            return missed(older.write(last), older.cause(last));
+        if (cycle.size() == 1) {
+            return missed(constraints.write(last), constraints.cause(last));
         }
-        for (int i = 0; i < circle.size(); i++) {
-            int pair = circle.getInt(i);
-            int next = older.write(circle.getInt((i + 1) % circle.size()));
-            if (reads > 1 || pair != last || !isDirect(older.write(pair), older.cause(pair))) {
+        for (int i = 0; i < cycle.size(); i++) {
+            int pair = cycle.getInt(i);
+            int next = constraints.write(cycle.getInt((i + 1) % cycle.size()));
+            if (reads > 1 || pair != last || !isDirect(constraints.write(pair), constraints.cause(pair))) {
                 pair(pair);
             }
-            if (older.newer(pair) != next) {
-                tell(
-                        order.sight(older.newer(pair), next, 0),
-                        shown(next) + " came after " + shown(older.newer(pair)) + ": ");
+            if (constraints.newer(pair) != next) {
+                explain(
+                        order.visibilityPath(constraints.newer(pair), next, 0),
+                        shown(next) + " came after " + shown(constraints.newer(pair)) + ": ");
             }
         }
         if (reads == 1) {
-            cite(older.cause(last), "read a value older than one it had already observed", true);
-            return witness(missedOutright(older.write(last), older.cause(last)));
+            cite(constraints.cause(last), "read a value older than one it had already observed", true);
+            return witness(missedOutright(constraints.write(last), constraints.cause(last)));
         }
-        return witness(contradiction(circle));
+        return witness(contradiction(cycle));
     }
 
-    private String contradiction(IntArrayList circle) {
-        int first = circle.getInt(0);
-        int second = circle.getInt(1);
-        if (older.cause(first) > older.cause(second)) {
+    private String contradiction(IntArrayList cycle) {
+        int first = cycle.getInt(0);
+        int second = cycle.getInt(1);
+        if (constraints.cause(first) > constraints.cause(second)) {
             first = second;
-            second = circle.getInt(0);
+            second = cycle.getInt(0);
         }
-        boolean simple = circle.size() == 2
-                && older.newer(first) == older.write(second)
-                && older.newer(second) == older.write(first)
-                && isDirect(older.write(first), older.cause(first))
-                && isDirect(older.write(second), older.cause(second));
-        if (simple && accesses.session[older.cause(first)] == accesses.session[older.cause(second)]) {
-            return direct(older.write(first), older.cause(first)) + ", and then " + shown(older.cause(second))
-                    + " again";
+        boolean simple = cycle.size() == 2
+                && constraints.newer(first) == constraints.write(second)
+                && constraints.newer(second) == constraints.write(first)
+                && isDirect(constraints.write(first), constraints.cause(first))
+                && isDirect(constraints.write(second), constraints.cause(second));
+        if (simple && accesses.session[constraints.cause(first)] == accesses.session[constraints.cause(second)]) {
+            return direct(constraints.write(first), constraints.cause(first)) + ", and then "
+                    + shown(constraints.cause(second)) + " again";
         }
         return simple
-                ? direct(older.write(first), older.cause(first)) + ", but "
-                        + direct(older.write(second), older.cause(second))
-                : "no order of the writes fits what " + processes(circle) + " read";
+                ? direct(constraints.write(first), constraints.cause(first)) + ", but "
+                        + direct(constraints.write(second), constraints.cause(second))
+                : "no order of the writes fits what " + processes(cycle) + " read";
     }
 
     /** {@code process 1}, {@code processes 1 and 2}. */
-    private String processes(IntArrayList circle) {
-        List<String> processes = circle.intStream()
-                .map(older::cause)
+    private String processes(IntArrayList cycle) {
+        List<String> processes = cycle.intStream()
+                .map(constraints::cause)
                 .filter(cause -> !accesses.isWrite(cause))
                 .sorted()
                 .mapToObj(cause -> accesses.operation(cause).process().toString())
@@ -144,40 +144,43 @@ final class Telling {
     }
 
     /** Explains a cycle in the causal order. */
-    Witness causes(IntArrayList circle) {
-        int size = circle.size();
+    Witness causes(IntArrayList cycle) {
+        int size = cycle.size();
         for (int i = 1; i < size; i += 2) {
-            int read = circle.getInt(i);
-            int write = circle.getInt((i + 1) % size);
-            story.add(who(read) + " read " + shown(read) + " and then wrote " + shown(write));
+            int read = cycle.getInt(i);
+            int write = cycle.getInt((i + 1) % size);
+            lines.add(who(read) + " read " + shown(read) + " and then wrote " + shown(write));
             cite(read, "read a value that can only have been written later", true);
             cite(write, "was read before it could have been written", true);
         }
         String sentence = size / 2 + " writes form a cycle: each was made after another of them had been read";
         if (size == 2) {
-            sentence = who(circle.getInt(1)) + " read " + shown(circle.getInt(1)) + " before it wrote it";
+            sentence = who(cycle.getInt(1)) + " read " + shown(cycle.getInt(1)) + " before it wrote it";
         } else if (size == 4) {
-            sentence = story.get(0) + ", but " + story.get(1);
-            story.clear();
+            sentence = lines.get(0) + ", but " + lines.get(1);
+            lines.clear();
         }
         return witness(sentence);
     }
 
     private Witness witness(String sentence) {
-        List<String> told = story.size() <= STORY_MAX ? story : new ArrayList<>(story.subList(0, STORY_MAX));
-        if (told.size() < story.size()) {
-            told.add("and " + (story.size() - STORY_MAX) + " more");
+        List<String> shown = lines.size() <= LINES_MAX ? lines : new ArrayList<>(lines.subList(0, LINES_MAX));
+        if (shown.size() < lines.size()) {
+            shown.add("and " + (lines.size() - LINES_MAX) + " more");
         }
         return new SessionWitness(
-                broken, sentence, told, cited.values().stream().limit(CITED_MAX).toList());
+                broken,
+                sentence,
+                shown,
+                cited.values().stream().limit(CITED_MAX).toList());
     }
 
     private void pair(int pair) {
-        if (!toldPairs.add(pair) || story.size() > STORY_MAX) {
+        if (!shownPairs.add(pair) || lines.size() > LINES_MAX) {
             return;
         }
-        int write = older.write(pair);
-        int cause = older.cause(pair);
+        int write = constraints.write(pair);
+        int cause = constraints.cause(pair);
         cite(
                 cause,
                 accesses.isWrite(cause) ? "wrote the newer value" : "read the value that must be newer",
@@ -185,11 +188,11 @@ final class Telling {
         cite(write, "must be older than " + shown(cause), false);
         String so = ", so " + shown(write) + " is older than " + shown(cause);
         if (isDirect(write, cause)) {
-            story.add(direct(write, cause) + so);
+            lines.add(direct(write, cause) + so);
         } else {
-            WriteOrder.Path path = order.sight(write, cause, chained ? pair : 0);
-            tell(path, "");
-            story.set(story.size() - 1, story.get(story.size() - 1) + so);
+            WriteOrder.Path path = order.visibilityPath(write, cause, chained ? pair : 0);
+            explain(path, "");
+            lines.set(lines.size() - 1, lines.get(lines.size() - 1) + so);
             reasons(path);
         }
     }
@@ -225,7 +228,7 @@ final class Telling {
     }
 
     /** Explains how one access became visible to another, with one sentence per process. */
-    private void tell(WriteOrder.Path path, String introduction) {
+    private void explain(WriteOrder.Path path, String introduction) {
         IntArrayList accessed = path.accesses();
         String lead = introduction;
         for (int i = 0; i < accessed.size(); i++) {
@@ -237,10 +240,10 @@ final class Telling {
             }
             int last = accessed.getInt(i);
             boolean byPair = i + 1 < accessed.size() && path.pairs().getInt(i) != NONE;
-            story.add(lead
+            lines.add(lead
                     + who(first)
-                    + did(first)
-                    + (first == last ? "" : " and then" + did(last))
+                    + describe(first)
+                    + (first == last ? "" : " and then" + describe(last))
                     + (byPair ? ", which is older than " + shown(accessed.getInt(i + 1)) : ""));
             lead = "";
             cite(first, "links the causal chain", false);
@@ -257,7 +260,7 @@ final class Telling {
         }
     }
 
-    private String did(int access) {
+    private String describe(int access) {
         return (accesses.isWrite(access) ? " wrote " : " read ") + shown(access);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteOrder {
     private static final int EVERY = -1;
     private static final long STEPS_MAX = 300_000_000;
-    private static final int CIRCLES_TRIED = 16;
+    private static final int CYCLES_TRIED = 16;
 
     /** The number of incoming edges of an access apart from pairs: two for session order, and one for reads-from. */
     private static final int SESSION_AND_READ = 3;
@@ -25,7 +25,7 @@ final class WriteOrder {
     private final boolean readsAfterReads;
     private final boolean writesAfterWrites;
     private final boolean writesAfterReads;
-    private final Older older;
+    private final Older constraints;
     private final int reader;
 
     /** The pairs, grouped by their newer write, and the offset of each write's group. */
@@ -38,8 +38,8 @@ final class WriteOrder {
 
     private long steps;
 
-    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older older) {
-        this(accesses, guarantees, older, EVERY);
+    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older constraints) {
+        this(accesses, guarantees, constraints, EVERY);
     }
 
     /**
@@ -47,27 +47,27 @@ final class WriteOrder {
      *
      * @param reader the only session whose reads count, or -1 for all
      */
-    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older older, int reader) {
+    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older constraints, int reader) {
         this.accesses = accesses;
         this.reader = reader;
         this.readsAfterWrites = guarantees.contains(SessionGuarantee.READ_YOUR_WRITES);
         this.readsAfterReads = guarantees.contains(SessionGuarantee.MONOTONIC_READS);
         this.writesAfterWrites = guarantees.contains(SessionGuarantee.MONOTONIC_WRITES);
         this.writesAfterReads = guarantees.contains(SessionGuarantee.WRITES_FOLLOW_READS);
-        this.older = older;
+        this.constraints = constraints;
         int size = accesses.size();
         this.followers = new int[size];
         this.firstPair = new int[size + 1];
-        this.pairs = new int[older.size()];
+        this.pairs = new int[constraints.size()];
         for (int pair = 0; pair < pairs.length; pair++) {
-            firstPair[older.newer(pair) + 1]++;
+            firstPair[constraints.newer(pair) + 1]++;
         }
         for (int access = 0; access < size; access++) {
             firstPair[access + 1] += firstPair[access];
         }
         int[] next = firstPair.clone();
         for (int pair = 0; pair < pairs.length; pair++) {
-            pairs[next[older.newer(pair)]++] = pair;
+            pairs[next[constraints.newer(pair)]++] = pair;
         }
     }
 
@@ -79,7 +79,7 @@ final class WriteOrder {
      * Returns a cycle of pairs, in which each newer write equals or precedes the older write of the next pair. The list
      * is empty if an order exists.
      */
-    IntArrayList circle() {
+    IntArrayList cycle() {
         return take(EVERY) ? new IntArrayList() : shortest(EVERY);
     }
 
@@ -90,7 +90,7 @@ final class WriteOrder {
      * @return null if the search exceeded its step limit
      */
     @Nullable
-    IntArrayList circleOfOneRegister() {
+    IntArrayList cycleOfOneRegister() {
         if (take(EVERY)) {
             return new IntArrayList();
         }
@@ -100,8 +100,8 @@ final class WriteOrder {
         }
         boolean[] tried = new boolean[accesses.keys];
         for (int pair = 0; pair < pairs.length; pair++) {
-            int key = accesses.key[older.write(pair)];
-            if (tried[key] || !left[older.write(pair)] || !left[older.newer(pair)]) {
+            int key = accesses.key[constraints.write(pair)];
+            if (tried[key] || !left[constraints.write(pair)] || !left[constraints.newer(pair)]) {
                 continue;
             }
             tried[key] = true;
@@ -162,7 +162,7 @@ final class WriteOrder {
             case 2 -> write ? NONE : Math.max(NONE, accesses.writer[access]);
             default -> {
                 int pair = pairs[firstPair[access] + way - SESSION_AND_READ];
-                yield key == EVERY || accesses.key[access] == key ? older.write(pair) : NONE;
+                yield key == EVERY || accesses.key[access] == key ? constraints.write(pair) : NONE;
             }
         };
     }
@@ -170,11 +170,11 @@ final class WriteOrder {
     /** Tries several pairs that are known to lie on cycles, and returns the cycle with the fewest pairs. */
     private IntArrayList shortest(int key) {
         IntArrayList best = new IntArrayList();
-        IntArrayList candidates = onCircles(key);
+        IntArrayList candidates = onCycles(key);
         candidates.sort(null); // pairs that came first are easier to explain
-        for (int i = 0; i < Math.min(CIRCLES_TRIED, candidates.size()) && best.size() != 1; i++) {
-            IntArrayList circle = through(candidates.getInt(i), key);
-            best = best.isEmpty() || circle.size() < best.size() ? circle : best;
+        for (int i = 0; i < Math.min(CYCLES_TRIED, candidates.size()) && best.size() != 1; i++) {
+            IntArrayList cycle = through(candidates.getInt(i), key);
+            best = best.isEmpty() || cycle.size() < best.size() ? cycle : best;
         }
         if (best.isEmpty()) {
             throw new IllegalStateException("accesses come before each other without any pair");
@@ -183,7 +183,7 @@ final class WriteOrder {
     }
 
     /** Finds pairs on cycles. Every remaining access has a remaining successor, so following them reaches a cycle. */
-    private IntArrayList onCircles(int key) {
+    private IntArrayList onCycles(int key) {
         int[] next = new int[followers.length];
         int[] pairTo = new int[followers.length];
         for (int access = 0; access < followers.length; access++) {
@@ -197,7 +197,7 @@ final class WriteOrder {
         }
         IntArrayList found = new IntArrayList();
         int[] passedFrom = new int[followers.length];
-        for (int start = 0; start < followers.length && found.size() < CIRCLES_TRIED; start++) {
+        for (int start = 0; start < followers.length && found.size() < CYCLES_TRIED; start++) {
             int access = start;
             while (followers[access] > 0 && passedFrom[access] == 0) {
                 passedFrom[access] = start + 1;
@@ -219,15 +219,15 @@ final class WriteOrder {
 
     /** Returns the pairs of the shortest cycle through the given pair. */
     private IntArrayList through(int start, int key) {
-        Path path = path(older.newer(start), older.write(start), key, pairs.length);
-        IntArrayList circle = new IntArrayList();
-        circle.add(start);
+        Path path = path(constraints.newer(start), constraints.write(start), key, pairs.length);
+        IntArrayList cycle = new IntArrayList();
+        cycle.add(start);
         for (int pair : path.pairs.toIntArray()) {
             if (pair != NONE) {
-                circle.add(pair);
+                cycle.add(pair);
             }
         }
-        return circle;
+        return cycle;
     }
 
     /**
@@ -238,7 +238,7 @@ final class WriteOrder {
     record Path(IntArrayList accesses, IntArrayList pairs) {}
 
     /** Returns the path by which a write became visible to an access, using only pairs below the given number. */
-    Path sight(int from, int to, int pairsBelow) {
+    Path visibilityPath(int from, int to, int pairsBelow) {
         return path(from, to, EVERY, pairsBelow);
     }
 

@@ -29,18 +29,18 @@ final class AtomicReads {
         this.laterOnly = laterOnly;
         this.expected = new int[transactions.keys()];
         this.because = new int[transactions.keys()];
-        Arrays.fill(because, ListOrders.NOBODY);
+        Arrays.fill(because, ListOrders.NO_STEP);
     }
 
     static List<Anomaly> of(ListOrders lists, boolean laterOnly) {
         AtomicReads reads = new AtomicReads(lists, laterOnly);
         for (int transaction = 0; transaction < lists.transactions.size(); transaction++) {
-            reads.look(transaction);
+            reads.check(transaction);
         }
         return List.copyOf(reads.found);
     }
 
-    private void look(int transaction) {
+    private void check(int transaction) {
         int end = transactions.first(transaction + 1);
         for (int read = transactions.first(transaction); !laterOnly && read < end; read++) {
             expect(read);
@@ -51,7 +51,7 @@ final class AtomicReads {
                     && isExpected(key, transaction)
                     && !lists.diverges(read)
                     && lists.place(expected[key]) >= lists.size(read)) {
-                tell(because[key], read, lists.owner(expected[key]));
+                report(because[key], read, lists.owner(expected[key]));
                 return;
             }
             expect(read);
@@ -59,15 +59,15 @@ final class AtomicReads {
     }
 
     private boolean isExpected(int key, int reader) {
-        return because[key] != ListOrders.NOBODY && lists.owner(because[key]) == reader;
+        return because[key] != ListOrders.NO_STEP && lists.owner(because[key]) == reader;
     }
 
     /** Requires the reader to observe all appends of the transaction that this read depends on. */
     private void expect(int read) {
         int writer = transactions.kind(read) == Transactions.READ
                 ? lists.source(read, lists.foreign(read))
-                : ListOrders.NOBODY;
-        if (writer == ListOrders.NOBODY) {
+                : ListOrders.NO_STEP;
+        if (writer == ListOrders.NO_STEP) {
             return;
         }
         for (int step = transactions.first(writer); step < transactions.first(writer + 1); step++) {
@@ -80,7 +80,7 @@ final class AtomicReads {
         }
     }
 
-    private void tell(int saw, int read, int writer) {
+    private void report(int saw, int read, int writer) {
         found.add(Anomaly.of(
                 "G-single-item",
                 transactions,

@@ -157,7 +157,7 @@ public final class BankChecker implements Checker, TellsVacuity {
     @Override
     public Finding find(History history) {
         try {
-            return judge(history.judged());
+            return decide(history.judged());
         } catch (MalformedOperation | ArithmeticException e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
@@ -183,7 +183,7 @@ public final class BankChecker implements Checker, TellsVacuity {
                 : Optional.empty();
     }
 
-    private Finding judge(List<Operation> operations) {
+    private Finding decide(List<Operation> operations) {
         List<Operation> answered = new ArrayList<>();
         List<Transfer> transfers = new ArrayList<>();
         for (Operation operation : operations) {
@@ -208,12 +208,12 @@ public final class BankChecker implements Checker, TellsVacuity {
                     Unknown.Kind.NOTHING_TESTED.because("no read was answered"),
                     details(List.of(), 0, transfers));
         }
-        Books books = books(answered.get(0));
+        Books invariants = invariants(answered.get(0));
         List<BankRead> reads =
-                answered.stream().map(read -> BankRead.of(read, books)).toList();
+                answered.stream().map(read -> BankRead.of(read, invariants)).toList();
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
         Map<String, Object> details = details(reads, wrong.size(), transfers);
-        details.put("total", books.total());
+        details.put("total", invariants.total());
         long excess = reads.get(reads.size() - 1).excess();
         if (excess != 0) {
             details.put("excess of the last read", excess);
@@ -260,7 +260,7 @@ public final class BankChecker implements Checker, TellsVacuity {
                 : verdict(reads, wrong, transfers);
     }
 
-    private Books books(Operation first) {
+    private Books invariants(Operation first) {
         if (accounts > 0) {
             return Books.numbered(accounts, balance, overdrafts);
         }

@@ -38,15 +38,15 @@ record BankRead(
     /** Any number with up to this many digits fits in a long. */
     private static final int DIGITS_MAX = 18;
 
-    static BankRead of(Operation operation, Books books) {
+    static BankRead of(Operation operation, Books invariants) {
         Map<@Nullable Object, Long> balances = balances(operation);
-        if (books.known() && !balances.keySet().stream().allMatch(Long.class::isInstance)) {
+        if (invariants.known() && !balances.keySet().stream().allMatch(Long.class::isInstance)) {
             throw malformed(operation);
         }
         List<@Nullable Object> blank = blank(operation);
         long sum = sum(balances);
         List<String> negative = new ArrayList<>();
-        if (!books.overdrafts()) {
+        if (!invariants.overdrafts()) {
             balances.entrySet().stream()
                     .filter(shown -> shown.getValue() < 0)
                     .sorted(Map.Entry.comparingByKey(ACCOUNTS))
@@ -55,11 +55,11 @@ record BankRead(
         return new BankRead(
                 operation,
                 sum,
-                Math.subtractExact(sum, books.total()),
+                Math.subtractExact(sum, invariants.total()),
                 negative,
-                blank.isEmpty() ? books.missing(balances) : blank,
-                books.unexpected(balances),
-                books);
+                blank.isEmpty() ? invariants.missing(balances) : blank,
+                invariants.unexpected(balances),
+                invariants);
     }
 
     static long sum(Map<@Nullable Object, Long> balances) {
@@ -122,7 +122,7 @@ record BankRead(
     }
 
     /** Describes the violations, as in {@code balances that sum up to 85, 5 more than expected}. */
-    String complaint() {
+    String problem() {
         List<String> parts = new ArrayList<>();
         if (!missing.isEmpty()) {
             parts.add("no balance of " + listed(missing));

@@ -47,13 +47,13 @@ final class BankWitness implements Witness {
         this.wrong = wrong;
         this.first = wrong.get(0);
         this.overwritten = overwritten(nearby, first.excess());
-        List<Transfer> told = new ArrayList<>();
-        overwritten.ifPresent(pair -> told.addAll(List.of(pair.lost(), pair.by())));
+        List<Transfer> cited = new ArrayList<>();
+        overwritten.ifPresent(pair -> cited.addAll(List.of(pair.lost(), pair.by())));
         nearby.stream()
-                .filter(transfer -> !told.contains(transfer))
-                .limit(NEARBY_MAX - told.size())
-                .forEach(told::add);
-        this.nearby = List.copyOf(told);
+                .filter(transfer -> !cited.contains(transfer))
+                .limit(NEARBY_MAX - cited.size())
+                .forEach(cited::add);
+        this.nearby = List.copyOf(cited);
     }
 
     /** Finds the first two concurrent transfers on one account for which a lost update explains the excess. */
@@ -79,7 +79,7 @@ final class BankWitness implements Witness {
 
     @Override
     public String summary() {
-        return who(first.operation()) + " read " + first.complaint()
+        return who(first.operation()) + " read " + first.problem()
                 + (wrong.size() == 1
                         ? ""
                         : String.format(Locale.ROOT, "; %,d of %,d reads are wrong", wrong.size(), reads.size()));
@@ -87,21 +87,21 @@ final class BankWitness implements Witness {
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
-        story.add("it read " + Edn.print(first.operation().result()) + span(first.operation()));
+        List<String> lines = new ArrayList<>();
+        lines.add("it read " + Edn.print(first.operation().result()) + span(first.operation()));
         if (agreed) {
             BankRead before = reads.get(0);
-            story.add("the total was not specified, so all reads must agree: the first, by " + who(before.operation())
+            lines.add("the total was not specified, so all reads must agree: the first, by " + who(before.operation())
                     + ", showed " + Edn.print(before.operation().result()) + ", " + before.sum() + " in all");
         }
         overwritten.ifPresent(pair -> {
-            story.add(transferred(pair.lost()));
-            story.add("at the same time " + transferred(pair.by()));
-            story.add("a lost update would explain this read: the second transfer overwrote the first one's"
+            lines.add(transferred(pair.lost()));
+            lines.add("at the same time " + transferred(pair.by()));
+            lines.add("a lost update would explain this read: the second transfer overwrote the first one's"
                     + " change to account " + Edn.print(pair.account()));
         });
         if (overwritten.isEmpty()) {
-            story.add(
+            lines.add(
                     nearby.isEmpty()
                             ? "no transfer was in progress since the last correct read"
                             : "the transfers since the last correct read: "
@@ -109,7 +109,7 @@ final class BankWitness implements Witness {
                                             .map(transfer -> transfer.words() + " by " + who(transfer.operation()))
                                             .collect(Collectors.joining("; ")));
         }
-        return story;
+        return lines;
     }
 
     private static String transferred(Transfer transfer) {
@@ -125,7 +125,7 @@ final class BankWitness implements Witness {
     @Override
     public List<Cited> cited() {
         List<Cited> cited = new ArrayList<>();
-        cited.add(Cited.culprit(first.operation(), "shows " + first.complaint()));
+        cited.add(Cited.culprit(first.operation(), "shows " + first.problem()));
         if (agreed) {
             cited.add(Cited.context(
                     reads.get(0).operation(), "the first read, which showed another total or other accounts"));

@@ -140,7 +140,7 @@ final class CausalClocks {
             }
             for (int read = registers.firstReads[transaction]; read < registers.firstReads[transaction + 1]; read++) {
                 int writer = registers.writers[registers.reads[read]];
-                if (writer != Registers.NOBODY) {
+                if (writer != Registers.NONE) {
                     graph.add(writer, transaction, WR, registers.readSteps[read]);
                 }
             }

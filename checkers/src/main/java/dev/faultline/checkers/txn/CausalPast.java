@@ -43,7 +43,7 @@ final class CausalPast {
         this.pasts = new long[registers.transactions.size()];
         this.writing = new long[registers.transactions.keys()];
         this.before = new int[registers.transactions.size()];
-        Arrays.fill(before, Registers.NOBODY);
+        Arrays.fill(before, Registers.NONE);
         this.left = stepsMax;
     }
 
@@ -52,7 +52,7 @@ final class CausalPast {
         for (int reader = 0; reader < registers.transactions.size(); reader++) {
             for (int read = registers.firstReads[reader]; read < registers.firstReads[reader + 1]; read++) {
                 int writer = registers.writers[registers.reads[read]];
-                if (writer != Registers.NOBODY) {
+                if (writer != Registers.NONE) {
                     graph.add(writer, reader, WR, registers.readSteps[read]);
                 }
             }
@@ -96,12 +96,12 @@ final class CausalPast {
             mark(writers.getInt(i), 1L << i);
         }
         for (int reader : sorted) {
-            long past = before[reader] == Registers.NOBODY ? 0 : pasts[before[reader]] | bits[before[reader]];
+            long past = before[reader] == Registers.NONE ? 0 : pasts[before[reader]] | bits[before[reader]];
             int first = registers.firstReads[reader];
             int next = registers.firstReads[reader + 1];
             for (int read = first; read < next; read++) {
                 int writer = registers.writers[registers.reads[read]];
-                past |= writer == Registers.NOBODY ? 0 : pasts[writer] | bits[writer];
+                past |= writer == Registers.NONE ? 0 : pasts[writer] | bits[writer];
             }
             pasts[reader] = past;
             for (int read = first; past != 0 && read < next; read++) {
@@ -127,12 +127,12 @@ final class CausalPast {
         int version = registers.reads[read];
         int shown = registers.writers[version];
         long missed = past & writing[registers.keys[version]];
-        if (shown != Registers.NOBODY) {
+        if (shown != Registers.NONE) {
             missed &= ~(pasts[shown] | bits[shown]); // those are known to come before it
         }
         for (; missed != 0; missed &= missed - 1) {
             int writer = writers.getInt(Long.numberOfTrailingZeros(missed));
-            if (shown == Registers.NOBODY) {
+            if (shown == Registers.NONE) {
                 graph.add(reader, writer, WW, registers.readSteps[read]);
             } else {
                 graph.add(writer, shown, WW, registers.readSteps[read]);

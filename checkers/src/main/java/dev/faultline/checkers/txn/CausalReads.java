@@ -39,7 +39,7 @@ final class CausalReads {
             for (int i = 0; i < length + unread.length; i++) {
                 int node = graph.node();
                 int writer = i < length ? lists.writer(key, i) : unread[i - length];
-                if (writer != ListOrders.NOBODY) {
+                if (writer != ListOrders.NO_STEP) {
                     graph.add(node, size + writer, ON, Dependencies.NONE);
                 }
                 if (i > 0) {
@@ -53,7 +53,7 @@ final class CausalReads {
             }
             int key = transactions.key(step);
             int source = lists.source(step, lists.foreign(step));
-            if (source != ListOrders.NOBODY) {
+            if (source != ListOrders.NO_STEP) {
                 graph.add(size + source, lists.owner(step), WR, step);
             }
             int next = lists.size(step);

@@ -54,7 +54,7 @@ final class Closing {
         for (int place = 0; place < order.length; place++) {
             places[order[place]] = place;
         }
-        IntArrayList asked = new IntArrayList();
+        IntArrayList queries = new IntArrayList();
         for (int edge = 0; edge < graph.edges(); edge++) {
             int tail = graph.from(edge);
             int head = graph.to(edge);
@@ -63,20 +63,20 @@ final class Closing {
                     && component[tail] == component[head]
                     && places[head] >= 0
                     && places[head] < places[tail]) {
-                asked.add(edge);
+                queries.add(edge);
             }
         }
-        asked.sort((a, b) -> Integer.compare(places[graph.to(a)], places[graph.to(b)]));
-        for (int begin = 0; begin < asked.size(); ) {
+        queries.sort((a, b) -> Integer.compare(places[graph.to(a)], places[graph.to(b)]));
+        for (int begin = 0; begin < queries.size(); ) {
             Int2IntOpenHashMap heads = new Int2IntOpenHashMap();
             int end = begin;
             int last = 0;
-            while (end < asked.size() && (heads.size() < HEADS || heads.containsKey(graph.to(asked.getInt(end))))) {
-                last = Math.max(last, places[graph.from(asked.getInt(end))]);
-                heads.putIfAbsent(graph.to(asked.getInt(end++)), heads.size());
+            while (end < queries.size() && (heads.size() < HEADS || heads.containsKey(graph.to(queries.getInt(end))))) {
+                last = Math.max(last, places[graph.from(queries.getInt(end))]);
+                heads.putIfAbsent(graph.to(queries.getInt(end++)), heads.size());
             }
-            int[] between = Arrays.copyOfRange(order, places[graph.to(asked.getInt(begin))], last + 1);
-            int found = closedAmong(asked.subList(begin, end).toIntArray(), heads, between, component);
+            int[] between = Arrays.copyOfRange(order, places[graph.to(queries.getInt(begin))], last + 1);
+            int found = closedAmong(queries.subList(begin, end).toIntArray(), heads, between, component);
             if (found >= 0) {
                 return found;
             }

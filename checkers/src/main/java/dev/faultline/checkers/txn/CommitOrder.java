@@ -20,9 +20,9 @@ final class CommitOrder implements Edges {
     private int[] to = new int[1024];
 
     /** The links of the adjacency lists: for each edge, the previous one with the same source or target. */
-    private int[] besideOut = new int[1024];
+    private int[] nextOut = new int[1024];
 
-    private int[] besideIn = new int[1024];
+    private int[] nextIn = new int[1024];
 
     /** The heads of the adjacency lists: for each node, its newest outgoing or incoming edge. */
     private int[] out;
@@ -73,13 +73,13 @@ final class CommitOrder implements Edges {
         if (edges == from.length) {
             from = Arrays.copyOf(from, 2 * edges);
             to = Arrays.copyOf(to, 2 * edges);
-            besideOut = Arrays.copyOf(besideOut, 2 * edges);
-            besideIn = Arrays.copyOf(besideIn, 2 * edges);
+            nextOut = Arrays.copyOf(nextOut, 2 * edges);
+            nextIn = Arrays.copyOf(nextIn, 2 * edges);
         }
         from[edges] = source;
         to[edges] = target;
-        besideOut[edges] = out[source];
-        besideIn[edges] = in[target];
+        nextOut[edges] = out[source];
+        nextIn[edges] = in[target];
         out[source] = edges;
         in[target] = edges++;
     }
@@ -93,8 +93,8 @@ final class CommitOrder implements Edges {
         while (edges > kept) {
             count();
             edges--;
-            out[from[edges]] = besideOut[edges];
-            in[to[edges]] = besideIn[edges];
+            out[from[edges]] = nextOut[edges];
+            in[to[edges]] = nextIn[edges];
         }
     }
 
@@ -104,7 +104,7 @@ final class CommitOrder implements Edges {
      *
      * @return false if they contain a cycle
      */
-    boolean arrange(int[] wished) {
+    boolean arrange(int[] preferred) {
         places = new int[nodes];
         ordered = new int[nodes];
         searches = new int[nodes];
@@ -114,10 +114,10 @@ final class CommitOrder implements Edges {
         boolean[] begun = new boolean[nodes];
         IntArrayList path = new IntArrayList();
         int size = 0;
-        for (int wish : wished) {
-            if (!begun[wish]) {
-                begun[wish] = true;
-                path.push(wish);
+        for (int wanted : preferred) {
+            if (!begun[wanted]) {
+                begun[wanted] = true;
+                path.push(wanted);
             }
             while (!path.isEmpty()) {
                 int node = path.topInt();
@@ -127,7 +127,7 @@ final class CommitOrder implements Edges {
                     places[node] = size;
                     ordered[size++] = node;
                 } else {
-                    next[node] = besideIn[edge];
+                    next[node] = nextIn[edge];
                     if (!begun[from[edge]]) {
                         begun[from[edge]] = true;
                         path.push(from[edge]);
@@ -175,7 +175,7 @@ final class CommitOrder implements Edges {
         ahead.clear();
         ahead.add(source);
         for (int i = 0; i < ahead.size(); i++) {
-            for (int edge = out[ahead.getInt(i)]; edge != NONE; edge = besideOut[edge]) {
+            for (int edge = out[ahead.getInt(i)]; edge != NONE; edge = nextOut[edge]) {
                 int node = to[edge];
                 count();
                 if (places[node] <= end && places[node] != NONE && searches[node] != search) {
@@ -225,7 +225,7 @@ final class CommitOrder implements Edges {
         behind.clear();
         behind.add(target);
         for (int i = 0; i < behind.size(); i++) {
-            for (int edge = in[behind.getInt(i)]; edge != NONE; edge = besideIn[edge]) {
+            for (int edge = in[behind.getInt(i)]; edge != NONE; edge = nextIn[edge]) {
                 int node = from[edge];
                 count();
                 if (places[node] >= begin && searches[node] != search) {

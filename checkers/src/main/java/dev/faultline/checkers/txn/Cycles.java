@@ -36,14 +36,14 @@ final class Cycles {
     private final Transactions transactions;
     private final DependencyGraph graph;
     private final Isolation level;
-    private final Telling telling;
+    private final Telling explainer;
     private final boolean everyKind;
 
     /** {@link DependencyGraph#FIRST} if such edges count, else 0. */
     private final int first;
 
     /** The strongly connected component of each node. */
-    private final int[] knots;
+    private final int[] sccs;
 
     /** For each component, the budget of one round, and the shortest cycle of each name, most severe first. */
     private final long[] budgets;
@@ -72,15 +72,15 @@ final class Cycles {
         this.transactions = transactions;
         this.graph = whole.core(WW | WR | RW | FIRST | Updates.RW_OF_UPDATE | ON | level.order.kind);
         this.level = level;
-        this.telling = new Telling(transactions, level, reasons);
+        this.explainer = new Telling(transactions, level, reasons);
         this.everyKind = everyKind;
         this.first = firsts && !level.rule.losesUpdates() ? FIRST : 0;
-        this.knots = graph.components(-1);
-        this.budgets = new long[1 + Arrays.stream(knots).max().orElse(-1)];
+        this.sccs = graph.components(-1);
+        this.budgets = new long[1 + Arrays.stream(sccs).max().orElse(-1)];
         for (int edge = 0; edge < graph.edges(); edge++) {
-            budgets[knots[graph.from(edge)]] += STEPS_PER_EDGE + STEPS_SHARED / graph.edges();
+            budgets[sccs[graph.from(edge)]] += STEPS_PER_EDGE + STEPS_SHARED / graph.edges();
         }
-        for (int knot = 0; knot < budgets.length; knot++) {
+        for (int scc = 0; scc < budgets.length; scc++) {
             found.add(new LinkedHashMap<>());
         }
     }
@@ -160,15 +160,15 @@ final class Cycles {
     private void backInTime(int kinds) {
         boolean[] done = new boolean[budgets.length];
         for (int edge = 0; edge < graph.edges(); edge++) {
-            int knot = knots[graph.from(edge)];
+            int scc = sccs[graph.from(edge)];
             int from = graph.origin(graph.from(edge));
             int to = graph.origin(graph.to(edge));
             if ((graph.kind(edge) & kinds) != 0
-                    && !done[knot]
+                    && !done[scc]
                     && to < transactions.size()
-                    && (everyKind || found.get(knot).isEmpty())
+                    && (everyKind || found.get(scc).isEmpty())
                     && transactions.precedes(to, from, level.order == Order.PROCESS)) {
-                done[knot] = true;
+                done[scc] = true;
                 add(new int[] {edge});
             }
         }
@@ -178,9 +178,9 @@ final class Cycles {
         // For each component, the maximum length of a cycle that would improve the result.
         int[] limits = new int[budgets.length];
         boolean needed = false;
-        for (int knot = 0; knot < limits.length; knot++) {
-            limits[knot] = everyKind || found.get(knot).isEmpty() ? shortest(knot, kind.name()) - 1 : 0;
-            needed |= limits[knot] >= 2;
+        for (int scc = 0; scc < limits.length; scc++) {
+            limits[scc] = everyKind || found.get(scc).isEmpty() ? shortest(scc, kind.name()) - 1 : 0;
+            needed |= limits[scc] >= 2;
         }
         if (!needed) {
             return;
@@ -206,9 +206,9 @@ final class Cycles {
     }
 
     /** The length of the shortest cycle of that kind so far, with or without the order of the level. */
-    private int shortest(int knot, String name) {
+    private int shortest(int scc, String name) {
         int shortest = Integer.MAX_VALUE;
-        for (Anomaly anomaly : found.get(knot).values()) {
+        for (Anomaly anomaly : found.get(scc).values()) {
             shortest = anomaly.name().startsWith(name) ? Math.min(shortest, anomaly.size()) : shortest;
         }
         return shortest;
@@ -240,18 +240,18 @@ final class Cycles {
         long[] left = budgets.clone();
         boolean whole = true;
         for (int edge : begins) {
-            int knot = knots[graph.from(edge)];
-            if (limits[knot] < 2) {
+            int scc = sccs[graph.from(edge)];
+            if (limits[scc] < 2) {
                 continue;
             }
-            if (left[knot] < 0 && (anyFound || !untilFound)) {
+            if (left[scc] < 0 && (anyFound || !untilFound)) {
                 whole = false;
                 continue;
             }
-            int[] cycle = path.close(edge, Math.min(length, limits[knot]));
-            left[knot] -= path.steps();
+            int[] cycle = path.close(edge, Math.min(length, limits[scc]));
+            left[scc] -= path.steps();
             if (cycle.length > 0 && (isSimple(cycle) || (untilFound && !anyFound))) {
-                limits[knot] = add(cycle).size() - 1;
+                limits[scc] = add(cycle).size() - 1;
             }
         }
         return whole;
@@ -281,14 +281,14 @@ final class Cycles {
     }
 
     private Anomaly add(int[] cycle) {
-        Anomaly anomaly = telling.cycle(graph, cycle);
-        int knot = knots[graph.from(cycle[0])];
+        Anomaly anomaly = explainer.cycle(graph, cycle);
+        int scc = sccs[graph.from(cycle[0])];
         if (anomaly.size()
-                < shortest(knot, anomaly.name().replace("-process", "").replace("-realtime", ""))) {
+                < shortest(scc, anomaly.name().replace("-process", "").replace("-realtime", ""))) {
             if (!everyKind) {
-                found.get(knot).clear();
+                found.get(scc).clear();
             }
-            found.get(knot).put(anomaly.name(), anomaly);
+            found.get(scc).put(anomaly.name(), anomaly);
         }
         anyFound = true;
         missedWrite |= (graph.kind(cycle[0]) & (WW | WR)) == 0;

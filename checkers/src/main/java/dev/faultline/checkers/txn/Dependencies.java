@@ -80,7 +80,7 @@ final class Dependencies {
         int reader = lists.owner(step);
         int foreign = lists.foreign(step);
         int source = lists.source(step, foreign);
-        if (source != ListOrders.NOBODY) {
+        if (source != ListOrders.NO_STEP) {
             graph.add(source, reader, WR, step);
         }
         if (lists.diverges(step)) {
@@ -94,7 +94,7 @@ final class Dependencies {
         int[] unread = lists.unread(key);
         fans.add(reader, key, unread, RW, step);
         int update = lists.update(step);
-        if (update != ListOrders.NOBODY && lists.place(update) == Integer.MAX_VALUE && !lists.diverges(update)) {
+        if (update != ListOrders.NO_STEP && lists.place(update) == Integer.MAX_VALUE && !lists.diverges(update)) {
             fans.add(reader, key, unread, FIRST, step);
         }
     }

@@ -116,8 +116,8 @@ final class DependencyGraph implements Edges {
      * Returns the subgraph that lies on cycles of the given kinds, with the order of nodes preserved. It has the same
      * cycles, and is tiny if the history has few anomalies.
      */
-    DependencyGraph core(int kindsAsked) {
-        int[] component = components(kindsAsked);
+    DependencyGraph core(int kindMask) {
+        int[] component = components(kindMask);
         IntArrayList kept = new IntArrayList();
         for (int node = 0; node < nodes; node++) {
             if (component[node] >= 0) {
@@ -134,7 +134,7 @@ final class DependencyGraph implements Edges {
         for (int i = 0; i < kept.size(); i++) {
             int node = kept.getInt(i);
             for (int edge = first[node]; edge < first[node + 1]; edge++) {
-                if ((kind(edge) & kindsAsked) != 0 && component[to[edge]] == component[node]) {
+                if ((kind(edge) & kindMask) != 0 && component[to[edge]] == component[node]) {
                     core.add(i, numbers[to[edge]], kind(edge), causes[edge]);
                 }
             }
@@ -183,12 +183,12 @@ final class DependencyGraph implements Edges {
     }
 
     /** Sorts the nodes topologically by these kinds of edge (Kahn's algorithm). With a cycle, some are missing. */
-    int[] sorted(int kindsAsked) {
+    int[] sorted(int kindMask) {
         int[] targets = to;
         byte[] sorts = kinds;
         int[] entering = new int[nodes];
         for (int edge = 0; edge < edges(); edge++) {
-            if ((sorts[edge] & 0xff & kindsAsked) != 0) {
+            if ((sorts[edge] & 0xff & kindMask) != 0) {
                 entering[targets[edge]]++;
             }
         }
@@ -201,7 +201,7 @@ final class DependencyGraph implements Edges {
         }
         for (int done = 0; done < size; done++) {
             for (int edge = first[order[done]]; edge < first[order[done] + 1]; edge++) {
-                if ((sorts[edge] & 0xff & kindsAsked) != 0 && --entering[targets[edge]] == 0) {
+                if ((sorts[edge] & 0xff & kindMask) != 0 && --entering[targets[edge]] == 0) {
                     order[size++] = targets[edge];
                 }
             }
@@ -209,12 +209,12 @@ final class DependencyGraph implements Edges {
         return size == nodes ? order : Arrays.copyOf(order, size);
     }
 
-    boolean isAcyclic(int kindsAsked) {
-        return sorted(kindsAsked).length == nodes;
+    boolean isAcyclic(int kindMask) {
+        return sorted(kindMask).length == nodes;
     }
 
     /** Returns each node's strongly connected component under these kinds of edge, or -1 if it is on no cycle. */
-    int[] components(int kindsAsked) {
+    int[] components(int kindMask) {
         int[] component = new int[nodes];
         int[] index = new int[nodes];
         // The depth-first stack has three ints per frame: the node, its next edge and its lowlink.
@@ -235,7 +235,7 @@ final class DependencyGraph implements Edges {
                     index[child] = counter;
                     stack.push(child);
                 }
-                child = child(path, top, kindsAsked, index);
+                child = child(path, top, kindMask, index);
                 if (child < 0) {
                     if (path[top + 2] == index[path[top]]) {
                         components += pop(stack, path[top], components, component, index);
@@ -250,10 +250,10 @@ final class DependencyGraph implements Edges {
     }
 
     /** Returns the next unvisited successor of the top node, or -1 if there is none. */
-    private int child(int[] path, int top, int kindsAsked, int[] index) {
+    private int child(int[] path, int top, int kindMask, int[] index) {
         int end = first[path[top] + 1];
         for (int edge = path[top + 1]; edge < end; edge++) {
-            if ((kinds[edge] & 0xff & kindsAsked) != 0) {
+            if ((kinds[edge] & 0xff & kindMask) != 0) {
                 int visited = index[to[edge]];
                 if (visited == 0) {
                     path[top + 1] = edge + 1;

@@ -47,9 +47,9 @@ final class Fans {
         int begin = graph.nodes();
         for (int i = 0; i < writers.length; i++) {
             graph.add(graph.node(), writers[i], ON, Dependencies.NONE);
-            int beside = i + direction;
-            if (beside >= 0 && beside < writers.length) {
-                graph.add(begin + i, begin + beside, ON, Dependencies.NONE);
+            int adjacent = i + direction;
+            if (adjacent >= 0 && adjacent < writers.length) {
+                graph.add(begin + i, begin + adjacent, ON, Dependencies.NONE);
             }
         }
         return begin;

@@ -230,32 +230,32 @@ final class FinalBalances {
         }
 
         Witness witness() {
-            List<String> story = new ArrayList<>();
-            story.add(Callers.who(read) + " read " + Edn.print(read.result()) + " after the last transfer");
+            List<String> lines = new ArrayList<>();
+            lines.add(Callers.who(read) + " read " + Edn.print(read.result()) + " after the last transfer");
             List<Integer> off = IntStream.range(0, accounts)
                     .filter(account -> differences.get(account) != 0)
                     .boxed()
                     .toList();
-            off.stream().limit(SHOWN_MAX).map(this::difference).forEach(story::add);
+            off.stream().limit(SHOWN_MAX).map(this::difference).forEach(lines::add);
             if (!unknown.isEmpty()) {
-                story.add("no subset of the " + count(unknown.size(), "transfer")
+                lines.add("no subset of the " + count(unknown.size(), "transfer")
                         + " of unknown outcome explains the differences");
             }
             List<Transfer> explaining = ifDoubled(resent, Set.of(Fit.YES));
             List<Transfer> shown = (explaining.isEmpty() ? resent : explaining)
                     .stream().limit(SHOWN_MAX).toList();
             if (!explaining.isEmpty()) {
-                story.add("the balances match if the resent transfer of "
+                lines.add("the balances match if the resent transfer of "
                         + explaining.get(0).words() + " was applied twice");
             } else if (!resent.isEmpty()) {
-                story.add(count(resent.size(), "transfer") + " succeeded only after being sent again, and may have been"
+                lines.add(count(resent.size(), "transfer") + " succeeded only after being sent again, and may have been"
                         + " applied more than once; the first moved "
                         + resent.get(0).words());
             }
             List<Cited> cited = new ArrayList<>();
             cited.add(Cited.symptom(read, "shows balances that the transfers do not explain"));
             shown.forEach(t -> cited.add(Cited.context(t.operation(), "was sent " + t.attempts() + " times")));
-            return Witness.of(mismatch(), story, cited.toArray(Cited[]::new));
+            return Witness.of(mismatch(), lines, cited.toArray(Cited[]::new));
         }
 
         private String difference(int account) {

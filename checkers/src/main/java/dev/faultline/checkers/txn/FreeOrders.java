@@ -71,7 +71,7 @@ final class FreeOrders {
             if (isKept.test(ordered)) {
                 return List.of();
             }
-            if (!likely.mend(guess, ordered)) {
+            if (!likely.repair(guess, ordered)) {
                 break;
             }
         }
@@ -114,11 +114,11 @@ final class FreeOrders {
 
     /** Returns a list that is not yet involved and whose order adds an edge to a strongly connected component. */
     private int another(Map<Integer, int[]> all, List<Integer> involved) {
-        int[] knots = ordered(all).components(WW | WR | RW | ON | DependencyGraph.PROCESS | DependencyGraph.REALTIME);
+        int[] sccs = ordered(all).components(WW | WR | RW | ON | DependencyGraph.PROCESS | DependencyGraph.REALTIME);
         for (int key : keys) {
             int[] order = all.getOrDefault(key, new int[0]);
             for (int i = 1; i < order.length && !involved.contains(key); i++) {
-                if (knots[order[i]] >= 0 && knots[order[i]] == knots[order[i - 1]]) {
+                if (sccs[order[i]] >= 0 && sccs[order[i]] == sccs[order[i - 1]]) {
                     return key;
                 }
             }

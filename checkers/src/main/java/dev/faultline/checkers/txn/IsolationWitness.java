@@ -41,16 +41,16 @@ record IsolationWitness(
             List<Anomaly> all,
             Map<String, Integer> counts,
             Optional<Isolation> kept) {
-        Counterexample told = shown.counterexample().get();
-        Map<String, Counterexample> examples = new LinkedHashMap<>(Map.of(shown.name(), told));
+        Counterexample example = shown.counterexample().get();
+        Map<String, Counterexample> examples = new LinkedHashMap<>(Map.of(shown.name(), example));
         for (Anomaly other : all) {
-            if (examples.size() < EXAMPLES_MAX && !told.edges().isEmpty()) {
+            if (examples.size() < EXAMPLES_MAX && !example.edges().isEmpty()) {
                 examples.computeIfAbsent(
                         other.name(), any -> other.counterexample().get());
             }
         }
         return new IsolationWitness(
-                level.word(), level.meaning(), headline, new TreeMap<>(counts), shown.name(), told, examples, kept);
+                level.word(), level.meaning(), headline, new TreeMap<>(counts), shown.name(), example, examples, kept);
     }
 
     /** Returns a copy with another name for the violated level. */
@@ -58,11 +58,11 @@ record IsolationWitness(
         return new IsolationWitness(other, meaning, headline, counts, name, told, examples, kept);
     }
 
-    private static String meant(String promise, String meaning) {
-        return promise + (meaning.isEmpty() ? "" : ": " + meaning);
+    private static String withMeaning(String guarantee, String meaning) {
+        return guarantee + (meaning.isEmpty() ? "" : ": " + meaning);
     }
 
-    private boolean isCircle() {
+    private boolean isCycle() {
         return told.sentences().size() > 1;
     }
 
@@ -82,17 +82,17 @@ record IsolationWitness(
 
     @Override
     public List<String> story() {
-        List<String> story = new ArrayList<>();
-        if (isCircle()) {
-            story.addAll(told.sentences());
-            story.add("So " + (told.operations().size() == 2 ? "neither" : "none") + " of them can come first");
+        List<String> lines = new ArrayList<>();
+        if (isCycle()) {
+            lines.addAll(told.sentences());
+            lines.add("So " + (told.operations().size() == 2 ? "neither" : "none") + " of them can come first");
             if (!meaning.isEmpty()) {
-                story.add("This violates " + meant(level, meaning));
+                lines.add("This violates " + withMeaning(level, meaning));
             }
         }
         kept.ifPresent(weaker ->
-                story.add("The history still satisfies the weaker " + meant(weaker.word(), weaker.meaning())));
-        return story;
+                lines.add("The history still satisfies the weaker " + withMeaning(weaker.word(), weaker.meaning())));
+        return lines;
     }
 
     @Override
@@ -100,7 +100,7 @@ record IsolationWitness(
         List<Cited> cited = new ArrayList<>();
         for (Operation operation : told.operations()
                 .subList(0, Math.min(CITED_MAX, told.operations().size()))) {
-            cited.add(Cited.culprit(operation, isCircle() ? "T" + (cited.size() + 1) : "takes part in a " + name));
+            cited.add(Cited.culprit(operation, isCycle() ? "T" + (cited.size() + 1) : "takes part in a " + name));
         }
         return cited;
     }

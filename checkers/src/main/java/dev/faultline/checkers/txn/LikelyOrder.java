@@ -92,15 +92,15 @@ final class LikelyOrder {
      * @param ordered the graph with the edges of these orders
      * @return whether any pair was swapped
      */
-    boolean mend(Map<Integer, int[]> orders, DependencyGraph ordered) {
-        int[] knots = Layers.of(ordered, dependencies | RW, dependencies).components(-1);
-        boolean[] done = new boolean[1 + Arrays.stream(knots).max().orElse(0)];
+    boolean repair(Map<Integer, int[]> orders, DependencyGraph ordered) {
+        int[] sccs = Layers.of(ordered, dependencies | RW, dependencies).components(-1);
+        boolean[] done = new boolean[1 + Arrays.stream(sccs).max().orElse(0)];
         boolean any = false;
         for (int[] order : orders.values()) {
             for (int i = 1; i < order.length; i++) {
-                int knot = common(knots, order[i - 1], order[i]);
-                if (knot >= 0 && !done[knot]) {
-                    done[knot] = true;
+                int scc = common(sccs, order[i - 1], order[i]);
+                if (scc >= 0 && !done[scc]) {
+                    done[scc] = true;
                     any = true;
                     int other = order[i];
                     order[i] = order[i - 1];
@@ -112,11 +112,11 @@ final class LikelyOrder {
         return any;
     }
 
-    private static int common(int[] knots, int first, int second) {
+    private static int common(int[] sccs, int first, int second) {
         for (int a = 2 * first; a <= 2 * first + 1; a++) {
             for (int b = 2 * second; b <= 2 * second + 1; b++) {
-                if (knots[a] >= 0 && knots[a] == knots[b]) {
-                    return knots[a];
+                if (sccs[a] >= 0 && sccs[a] == sccs[b]) {
+                    return sccs[a];
                 }
             }
         }

@@ -19,7 +19,7 @@ import java.util.BitSet;
  */
 final class ListOrders {
     /** Stands for no step or no transaction. */
-    static final int NOBODY = WriteIndex.NOBODY;
+    static final int NO_STEP = WriteIndex.NONE;
 
     private static final int[] NONE = {};
 
@@ -30,13 +30,13 @@ final class ListOrders {
 
     private final WriteIndex appends;
 
-    /** For each key, its longest read; {@link #NOBODY} if no read returned an element. */
+    /** For each key, its longest read; {@link #NO_STEP} if no read returned an element. */
     private final int[] longest;
 
     /** For each key, the index of its first version. */
     private final int[] firsts;
 
-    /** For each version, the step that appended its last element; {@link #NOBODY} if that has no writer. */
+    /** For each version, the step that appended its last element; {@link #NO_STEP} if that has no writer. */
     private final int[] versions;
 
     /** For each version, the length of the run of writerless versions that starts there. Empty if there are none. */
@@ -69,12 +69,12 @@ final class ListOrders {
         this.related = new int[steps];
         this.happened = new boolean[transactions.size()];
         this.appends = new WriteIndex(transactions);
-        Arrays.fill(longest, NOBODY);
+        Arrays.fill(longest, NO_STEP);
         for (int transaction = 0; transaction < happened.length; transaction++) {
             note(transaction);
         }
         for (int key = 0; key < keys; key++) {
-            firsts[key + 1] = firsts[key] + (longest[key] == NOBODY ? 0 : places[longest[key]]);
+            firsts[key + 1] = firsts[key] + (longest[key] == NO_STEP ? 0 : places[longest[key]]);
         }
         this.versions = new int[firsts[keys]];
         for (int key = 0; key < keys; key++) {
@@ -83,7 +83,7 @@ final class ListOrders {
         int[] first = new int[keys];
         int[] last = new int[keys];
         int[] furthest = new int[keys];
-        Arrays.fill(first, NOBODY);
+        Arrays.fill(first, NO_STEP);
         for (int transaction = 0; transaction < happened.length; transaction++) {
             relate(transaction, first, last, furthest);
         }
@@ -98,10 +98,10 @@ final class ListOrders {
             if (transactions.kind(step) == Transactions.READ) {
                 reads++;
                 places[step] = transactions.length(transactions.thing(step));
-                if (places[step] > (longest[key] == NOBODY ? 0 : places[longest[key]])) {
+                if (places[step] > (longest[key] == NO_STEP ? 0 : places[longest[key]])) {
                     longest[key] = step;
                 }
-            } else if (transactions.kind(step) == Transactions.APPEND && appends.put(step) != NOBODY) {
+            } else if (transactions.kind(step) == Transactions.APPEND && appends.put(step) != NO_STEP) {
                 throw new MalformedOperation(
                         "element " + transactions.shown(transactions.thing(step)) + " is appended to list "
                                 + transactions.shownKey(key) + " more than once, so its writer cannot be identified");
@@ -118,14 +118,14 @@ final class ListOrders {
                 versions[firsts[key] + i] = step;
             } else {
                 broken.set(key);
-                versions[firsts[key] + i] = NOBODY;
+                versions[firsts[key] + i] = NO_STEP;
             }
         }
         if (broken.get(key)) {
             gaps = gaps.length == 0 ? new int[versions.length] : gaps;
             int gap = 0;
             for (int version = firsts[key + 1] - 1; version >= firsts[key]; version--) {
-                gap = versions[version] == NOBODY ? gap + 1 : 0;
+                gap = versions[version] == NO_STEP ? gap + 1 : 0;
                 gaps[version] = gap;
             }
         }
@@ -133,7 +133,7 @@ final class ListOrders {
 
     /** Whether an append that a read shows exists and did not fail. */
     private boolean isCommitted(int append) {
-        return append != NOBODY && transactions.outcome(owners[append]) != Outcome.FAIL;
+        return append != NO_STEP && transactions.outcome(owners[append]) != Outcome.FAIL;
     }
 
     /**
@@ -155,9 +155,9 @@ final class ListOrders {
         for (int step = begin; step < end; step++) {
             int key = transactions.key(step);
             if (transactions.kind(step) == Transactions.APPEND) {
-                related[step] = last[key] != step ? last[key] : furthest[key] != step ? furthest[key] : NOBODY;
+                related[step] = last[key] != step ? last[key] : furthest[key] != step ? furthest[key] : NO_STEP;
             } else if (transactions.kind(step) == Transactions.READ) {
-                related[step] = first[key] > step ? first[key] : NOBODY;
+                related[step] = first[key] > step ? first[key] : NO_STEP;
                 if (places[step] > 0
                         && !transactions.isBeginning(transactions.thing(step), transactions.thing(longest[key]))) {
                     diverge(step);
@@ -226,16 +226,16 @@ final class ListOrders {
         return places[read];
     }
 
-    /** The step that appended the element to that list; {@link #NOBODY} where none did. */
+    /** The step that appended the element to that list; {@link #NO_STEP} where none did. */
     int appender(int key, int element) {
         return appends.get(key, element);
     }
 
-    /** The step that appended the element at this position of a read, or {@link #NOBODY}. */
+    /** The step that appended the element at this position of a read, or {@link #NO_STEP}. */
     int appenderAt(int read, int position) {
         int key = transactions.key(read);
-        int known = divergent.get(read) ? NOBODY : version(key, position);
-        return known != NOBODY ? known : appender(key, transactions.element(transactions.thing(read), position));
+        int known = divergent.get(read) ? NO_STEP : version(key, position);
+        return known != NO_STEP ? known : appender(key, transactions.element(transactions.thing(read), position));
     }
 
     int owner(int step) {
@@ -252,20 +252,20 @@ final class ListOrders {
         return firsts[key + 1] - firsts[key];
     }
 
-    /** The longest read of a list; {@link #NOBODY} if no read returned an element. */
+    /** The longest read of a list; {@link #NO_STEP} if no read returned an element. */
     int longest(int key) {
         return longest[key];
     }
 
-    /** The step that appended the element at this position of the longest read, or {@link #NOBODY}. */
+    /** The step that appended the element at this position of the longest read, or {@link #NO_STEP}. */
     int version(int key, int position) {
         return versions[firsts[key] + position];
     }
 
-    /** The transaction that appended the element at this position of the longest read, or {@link #NOBODY}. */
+    /** The transaction that appended the element at this position of the longest read, or {@link #NO_STEP}. */
     int writer(int key, int position) {
         int step = version(key, position);
-        return step == NOBODY ? NOBODY : owners[step];
+        return step == NO_STEP ? NO_STEP : owners[step];
     }
 
     /** The first position from this one on whose element has a writer; the length of the list where none has. */
@@ -287,13 +287,13 @@ final class ListOrders {
 
     /**
      * Returns another append by the same transaction to the same list that a read would miss if it ended with this one,
-     * or {@link #NOBODY}.
+     * or {@link #NO_STEP}.
      */
     int missing(int append) {
         return related[append];
     }
 
-    /** The reader's first append to the same list, if that follows the read; otherwise {@link #NOBODY}. */
+    /** The reader's first append to the same list, if that follows the read; otherwise {@link #NO_STEP}. */
     int update(int read) {
         return related[read];
     }
@@ -308,15 +308,15 @@ final class ListOrders {
     }
 
     /**
-     * The transaction that appended the last of a read's {@link #foreign} elements; {@link #NOBODY} if there is none or
+     * The transaction that appended the last of a read's {@link #foreign} elements; {@link #NO_STEP} if there is none or
      * it failed.
      */
     int source(int read, int foreign) {
-        int append = foreign == 0 ? NOBODY : appenderAt(read, foreign - 1);
-        return isCommitted(append) ? owners[append] : NOBODY;
+        int append = foreign == 0 ? NO_STEP : appenderAt(read, foreign - 1);
+        return isCommitted(append) ? owners[append] : NO_STEP;
     }
 
     private boolean isOwn(int read, int appender) {
-        return appender != NOBODY && owners[appender] == owners[read];
+        return appender != NO_STEP && owners[appender] == owners[read];
     }
 }

@@ -95,7 +95,7 @@ final class ListReasons implements Telling.Reasons {
             if (transactions.kind(step) != Transactions.APPEND || lists.place(step) < length) {
                 continue;
             }
-            while (length > 0 && lists.version(transactions.key(step), length - 1) == ListOrders.NOBODY) {
+            while (length > 0 && lists.version(transactions.key(step), length - 1) == ListOrders.NO_STEP) {
                 length--;
             }
             if (length > 0 && lists.writer(transactions.key(step), length - 1) == edge.from()) {

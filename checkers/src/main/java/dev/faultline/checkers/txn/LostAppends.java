@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param count the number of lost appends
  * @param unchecked the number of other missing appends, which were acknowledged after all reads had begun
- * @param append the first lost append; {@link ListOrders#NOBODY} if there is none
+ * @param append the first lost append; {@link ListOrders#NO_STEP} if there is none
  * @param read the last read of its list
  */
 record LostAppends(int count, int unchecked, int append, int read) {
@@ -25,7 +25,7 @@ record LostAppends(int count, int unchecked, int append, int read) {
     static LostAppends of(ListOrders lists) {
         Transactions transactions = lists.transactions;
         int[] lastReads = new int[transactions.keys()];
-        Arrays.fill(lastReads, ListOrders.NOBODY);
+        Arrays.fill(lastReads, ListOrders.NO_STEP);
         // The last reads observe a prefix of each key's longest read, plus the appends in divergent reads.
         int[] shown = new int[transactions.keys()];
         BitSet alsoShown = new BitSet();
@@ -36,12 +36,12 @@ record LostAppends(int count, int unchecked, int append, int read) {
         }
         int count = 0;
         int unchecked = 0;
-        int first = ListOrders.NOBODY;
+        int first = ListOrders.NO_STEP;
         for (int step = 0; step < transactions.steps(); step++) {
             int key = transactions.key(step);
             if (transactions.kind(step) == Transactions.APPEND
                     && lists.place(step) >= shown[key]
-                    && lastReads[key] != ListOrders.NOBODY
+                    && lastReads[key] != ListOrders.NO_STEP
                     && transactions.outcome(lists.owner(step)) == Outcome.OK
                     && !alsoShown.get(step)) {
                 if (transactions.precedes(lists.owner(step), lists.owner(lastReads[key]), false)) {
@@ -65,7 +65,7 @@ record LostAppends(int count, int unchecked, int append, int read) {
         shown[key] = diverges ? shown[key] : lists.size(read);
         for (int i = 0; diverges && i < lists.size(read); i++) {
             int append = lists.appenderAt(read, i);
-            if (append != ListOrders.NOBODY) {
+            if (append != ListOrders.NO_STEP) {
                 alsoShown.set(append);
             }
         }

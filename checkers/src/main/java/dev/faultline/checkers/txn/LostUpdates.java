@@ -22,14 +22,14 @@ final class LostUpdates {
         this.lists = lists;
         this.transactions = lists.transactions;
         this.claims = new int[transactions.keys()];
-        Arrays.fill(claims, ListOrders.NOBODY);
+        Arrays.fill(claims, ListOrders.NO_STEP);
     }
 
     static List<Anomaly> of(ListOrders lists) {
         LostUpdates updates = new LostUpdates(lists);
         for (int step = 0; step < lists.transactions.steps(); step++) {
-            int append = lists.transactions.kind(step) == Transactions.READ ? lists.update(step) : ListOrders.NOBODY;
-            if (append != ListOrders.NOBODY && !lists.diverges(step) && !lists.diverges(append)) {
+            int append = lists.transactions.kind(step) == Transactions.READ ? lists.update(step) : ListOrders.NO_STEP;
+            if (append != ListOrders.NO_STEP && !lists.diverges(step) && !lists.diverges(append)) {
                 updates.update(step, append);
             }
         }
@@ -50,7 +50,7 @@ final class LostUpdates {
                         () -> "appended " + transactions.shown(transactions.thing(append)) + " after an element that "
                                 + who(next) + " had appended in between");
             }
-        } else if (claims[key] == ListOrders.NOBODY) {
+        } else if (claims[key] == ListOrders.NO_STEP) {
             claims[key] = writer;
         } else if (claims[key] != writer) {
             int other = claims[key];

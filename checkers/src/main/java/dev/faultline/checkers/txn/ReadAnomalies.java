@@ -32,8 +32,8 @@ final class ReadAnomalies {
         this.transactions = lists.transactions;
         this.lastAppends = new int[transactions.keys()];
         this.lastReads = new int[transactions.keys()];
-        Arrays.fill(lastAppends, ListOrders.NOBODY);
-        Arrays.fill(lastReads, ListOrders.NOBODY);
+        Arrays.fill(lastAppends, ListOrders.NO_STEP);
+        Arrays.fill(lastReads, ListOrders.NO_STEP);
     }
 
     static List<Anomaly> of(ListOrders lists, SerialRun run) {
@@ -63,7 +63,7 @@ final class ReadAnomalies {
             if (transactions.kind(step) == Transactions.READ) {
                 future(step, end);
                 own(step, first);
-                look(step);
+                check(step);
                 lastReads[transactions.key(step)] = step;
             }
         }
@@ -74,7 +74,7 @@ final class ReadAnomalies {
         for (int i = 0; lastAppends[transactions.key(read)] > read && i < lists.size(read); i++) {
             int appender = lists.appenderAt(read, i);
             if (appender > read && appender < end) {
-                tell("future-read", () -> what(read) + ", including an element that it appended only later", read);
+                report("future-read", () -> what(read) + ", including an element that it appended only later", read);
                 return;
             }
         }
@@ -87,13 +87,13 @@ final class ReadAnomalies {
         int position = lists.size(read);
         for (int step = earlier[read - first]; step >= first && step > before; step = earlier[step - first]) {
             if (--position < 0 || transactions.element(list, position) != transactions.thing(step)) {
-                misfit(lists.owner(read), read);
+                reportBadRead(lists.owner(read), read);
                 return;
             }
         }
         if (before >= first
                 && (lists.size(before) != position || !transactions.isBeginning(transactions.thing(before), list))) {
-            misfit(lists.owner(read), read);
+            reportBadRead(lists.owner(read), read);
         }
     }
 
@@ -110,8 +110,8 @@ final class ReadAnomalies {
         return false;
     }
 
-    private void misfit(int transaction, int read) {
-        tell(
+    private void reportBadRead(int transaction, int read) {
+        report(
                 "internal",
                 () -> what(read) + ", which contradicts what the same transaction did earlier on that list: "
                         + before(transaction, read),
@@ -129,10 +129,10 @@ final class ReadAnomalies {
         return String.join(", ", before);
     }
 
-    private void look(int read) {
+    private void check(int read) {
         if (lists.diverges(read)) {
             int known = lists.longest(transactions.key(read));
-            tell(
+            report(
                     "incompatible-order",
                     () -> what(read) + " and " + what(known) + ": neither is a prefix of the other"
                             + difference(read, known),
@@ -158,7 +158,7 @@ final class ReadAnomalies {
             int appender = lists.appender(key, element);
             if (!seen.add(element)) {
                 twice = twice || element("duplicate-elements", read, ", with %s twice", element);
-            } else if (appender == ListOrders.NOBODY) {
+            } else if (appender == ListOrders.NO_STEP) {
                 unwritten =
                         unwritten || element("thin-air", read, ", although no transaction ever appended %s", element);
             } else if (transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
@@ -169,7 +169,7 @@ final class ReadAnomalies {
     }
 
     private boolean element(String name, int read, String fault, int element) {
-        tell(name, () -> what(read) + fault.replace("%s", transactions.shown(element)), read);
+        report(name, () -> what(read) + fault.replace("%s", transactions.shown(element)), read);
         return true;
     }
 
@@ -181,12 +181,12 @@ final class ReadAnomalies {
             return;
         }
         int appender = lists.appenderAt(read, foreign - 1);
-        if (appender == ListOrders.NOBODY || transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
+        if (appender == ListOrders.NO_STEP || transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
             return;
         }
         int missing = lists.missing(appender);
-        if (missing != ListOrders.NOBODY) {
-            tell(
+        if (missing != ListOrders.NO_STEP) {
+            report(
                     "G1b",
                     () -> what(read) + ", in the middle of a transaction of " + who(lists.owner(appender))
                             + " which also appended " + transactions.shown(transactions.thing(missing)),
@@ -203,7 +203,7 @@ final class ReadAnomalies {
             int before = earlier[appender - first];
             if (before >= first && !shows(transactions.thing(read), transactions.thing(before), i)) {
                 int element = transactions.thing(before);
-                tell(
+                report(
                         "incompatible-order",
                         () -> what(read) + ", not with " + transactions.shown(element) + " before "
                                 + transactions.shown(transactions.thing(appender)) + ", as it had appended them",
@@ -237,7 +237,7 @@ final class ReadAnomalies {
                 + transactions.shown(transactions.element(other, i)) + " in the second)";
     }
 
-    private void tell(String name, Supplier<String> sentence, int... steps) {
+    private void report(String name, Supplier<String> sentence, int... steps) {
         int first = lists.owner(steps[0]);
         int last = lists.owner(steps[steps.length - 1]);
         found.add(

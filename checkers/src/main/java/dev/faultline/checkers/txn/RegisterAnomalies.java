@@ -25,13 +25,13 @@ final class RegisterAnomalies {
         RegisterAnomalies anomalies = new RegisterAnomalies(registers);
         Transactions transactions = registers.transactions;
         int[] last = new int[transactions.keys()];
-        Arrays.fill(last, Registers.NOBODY);
+        Arrays.fill(last, Registers.NONE);
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             int first = transactions.first(transaction);
             for (int step = first; step < transactions.first(transaction + 1); step++) {
                 int key = transactions.key(step);
                 if (transactions.kind(step) == Transactions.READ) {
-                    anomalies.look(transaction, step, last[key] >= first ? last[key] : Registers.NOBODY);
+                    anomalies.check(transaction, step, last[key] >= first ? last[key] : Registers.NONE);
                 }
                 last[key] = step;
             }
@@ -40,19 +40,19 @@ final class RegisterAnomalies {
     }
 
     /** Checks one read. {@code before} is the transaction's previous step on the same register, if any. */
-    private void look(int transaction, int read, int before) {
+    private void check(int transaction, int read, int before) {
         int value = transactions.thing(read);
-        if (before != Registers.NOBODY && transactions.thing(before) == value) {
+        if (before != Registers.NONE && transactions.thing(before) == value) {
             return; // already checked
         }
-        int writer = value == transactions.initial() ? Registers.NOBODY : registers.writer(read);
-        int owner = writer == Registers.NOBODY ? Registers.NOBODY : registers.writing(writer);
+        int writer = value == transactions.initial() ? Registers.NONE : registers.writer(read);
+        int owner = writer == Registers.NONE ? Registers.NONE : registers.writing(writer);
         if (owner == transaction && writer > read) {
-            tell("future-read", () -> what(transaction, read) + ", a value that it wrote only later", transaction);
+            report("future-read", () -> what(transaction, read) + ", a value that it wrote only later", transaction);
             return;
         }
-        if (before != Registers.NOBODY) {
-            tell(
+        if (before != Registers.NONE) {
+            report(
                     "internal",
                     () -> what(transaction, read) + " right after it had itself "
                             + (transactions.kind(before) == Transactions.READ ? "read " : "written ")
@@ -62,20 +62,20 @@ final class RegisterAnomalies {
         if (value == transactions.initial() || owner == transaction) {
             return;
         }
-        if (writer == Registers.NOBODY) {
-            tell(
+        if (writer == Registers.NONE) {
+            report(
                     "thin-air",
                     () -> what(transaction, read) + ", although no transaction ever wrote that value",
                     transaction);
         } else if (transactions.outcome(owner) == Outcome.FAIL) {
-            tell(
+            report(
                     "G1a",
                     () -> what(transaction, read) + ", though the transaction of " + who(owner)
                             + " that wrote it had failed",
                     transaction,
                     owner);
         } else if (registers.isIntermediate(writer)) {
-            tell(
+            report(
                     "G1b",
                     () -> what(transaction, read) + ", an intermediate value that the transaction of " + who(owner)
                             + " later overwrote",
@@ -93,7 +93,7 @@ final class RegisterAnomalies {
                 + transactions.shown(transactions.thing(read));
     }
 
-    private void tell(String name, Supplier<String> sentence, int... involved) {
+    private void report(String name, Supplier<String> sentence, int... involved) {
         found.add(Anomaly.of(name, transactions, sentence, involved));
     }
 }

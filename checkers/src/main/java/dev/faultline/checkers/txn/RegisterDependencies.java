@@ -48,7 +48,7 @@ final class RegisterDependencies {
             }
         }
         for (int read = 0; read < registers.reads.length; read++) {
-            if (registers.updates[read] != Registers.NOBODY) {
+            if (registers.updates[read] != Registers.NONE) {
                 later.add(registers.reads[read], registers.updates[read], WW, Dependencies.NONE);
             }
         }

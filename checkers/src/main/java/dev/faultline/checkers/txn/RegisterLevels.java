@@ -118,8 +118,8 @@ final class RegisterLevels implements Levels {
         if (anomalies.isEmpty()) {
             return anomalies;
         }
-        List<Anomaly> graver = gravest(level, Order.NONE);
-        graver = graver.isEmpty() ? gravest(level, level.order) : graver;
+        List<Anomaly> graver = mostSevere(level, Order.NONE);
+        graver = graver.isEmpty() ? mostSevere(level, level.order) : graver;
         return named(level, graver.isEmpty() ? anomalies : graver);
     }
 
@@ -147,7 +147,7 @@ final class RegisterLevels implements Levels {
     }
 
     /** Returns the anomalies of the weakest violated level below this one that has the given order, if any. */
-    private List<Anomaly> gravest(Isolation level, Order order) {
+    private List<Anomaly> mostSevere(Isolation level, Order order) {
         List<Anomaly> last = List.of();
         for (Isolation weaker : DOWNWARD) {
             if (weaker != level && weaker.order == order && level.implies(weaker)) {
@@ -175,13 +175,13 @@ final class RegisterLevels implements Levels {
             boolean implied = decided.entrySet().stream()
                     .anyMatch(stronger ->
                             stronger.getValue().isEmpty() && stronger.getKey().implies(level));
-            known = implied ? List.of() : judge(level, remark ? STEPS_FOR_REMARK : STEPS_MAX);
+            known = implied ? List.of() : evaluate(level, remark ? STEPS_FOR_REMARK : STEPS_MAX);
             decided.put(level, known);
         }
         return known;
     }
 
-    private List<Anomaly> judge(Isolation level, long stepsMax) {
+    private List<Anomaly> evaluate(Isolation level, long stepsMax) {
         Rule rule = level.rule;
         List<Anomaly> plain = assumed.contradictions.isEmpty() ? lostUpdates(level) : assumed.contradictions;
         if (!plain.isEmpty()) {
@@ -237,8 +237,8 @@ final class RegisterLevels implements Levels {
         if (clocks != null && order == Order.PROCESS && !hasCrashes()) {
             return clocks;
         }
-        int[] circles = clocks == null ? new int[transactions.size()] : clocks.components(-1);
-        return assumed.withWrites(CausalPast.of(registers, order, sorted, writer -> circles[writer] >= 0, stepsMax));
+        int[] components = clocks == null ? new int[transactions.size()] : clocks.components(-1);
+        return assumed.withWrites(CausalPast.of(registers, order, sorted, writer -> components[writer] >= 0, stepsMax));
     }
 
     /** {@link CausalClocks} assumes that a client observes its own crashed transactions, which no level guarantees. */
@@ -299,7 +299,7 @@ final class RegisterLevels implements Levels {
         for (int transaction = 0; level.rule.implies(Rule.CURSOR) && transaction < transactions.size(); transaction++) {
             for (int read = registers.firstReads[transaction]; read < registers.firstReads[transaction + 1]; read++) {
                 int other = registers.successors[registers.reads[read]];
-                if (registers.updates[read] != Registers.NOBODY
+                if (registers.updates[read] != Registers.NONE
                         && other != transaction
                         && !isRepeated(transaction, read)) {
                     int step = registers.readSteps[read];

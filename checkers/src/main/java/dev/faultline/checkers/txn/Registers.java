@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 final class Registers {
     /** Stands for no step, transaction or version. */
-    static final int NOBODY = WriteIndex.NOBODY;
+    static final int NONE = WriteIndex.NONE;
 
     final Transactions transactions;
 
@@ -29,7 +29,7 @@ final class Registers {
     /** For each external read, its step. */
     final int[] readSteps;
 
-    /** For each external read, the version that its transaction wrote there only afterwards, or {@link #NOBODY}. */
+    /** For each external read, the version that its transaction wrote there only afterwards, or {@link #NONE}. */
     final int[] updates;
 
     /** For each transaction, the start of its versions. A last entry marks the start of the initial versions. */
@@ -44,7 +44,7 @@ final class Registers {
     /** For each version, the step that wrote it. */
     final int[] versionSteps;
 
-    /** For each version, the first transaction that read it and then wrote the register, or {@link #NOBODY}. */
+    /** For each version, the first transaction that read it and then wrote the register, or {@link #NONE}. */
     final int[] successors;
 
     private final WriteIndex steps;
@@ -72,9 +72,9 @@ final class Registers {
         int versions = writes(begun, last);
         int all = versions + transactions.keys();
         this.versionSteps = Arrays.copyOf(last, all);
-        Arrays.fill(versionSteps, versions, all, NOBODY);
+        Arrays.fill(versionSteps, versions, all, NONE);
         this.writers = new int[all];
-        Arrays.fill(writers, NOBODY);
+        Arrays.fill(writers, NONE);
         this.keys = new int[all];
         for (int transaction = 0; transaction < happened.length; transaction++) {
             for (int i = firstVersions[transaction]; i < firstVersions[transaction + 1]; i++) {
@@ -86,7 +86,7 @@ final class Registers {
             keys[versions + key] = key;
         }
         this.successors = new int[all];
-        Arrays.fill(successors, NOBODY);
+        Arrays.fill(successors, NONE);
         int[] shown = new int[count];
         int[] by = new int[count];
         int[] updating = new int[count];
@@ -114,7 +114,7 @@ final class Registers {
                     settled[key] = Math.min(settled[key], transactions.completed(transaction));
                 } else if (transactions.kind(step) == Transactions.READ
                         && transactions.invoked(transaction) < settled[key]) {
-                    values[key] = writer(step) == NOBODY ? transactions.thing(step) : values[key];
+                    values[key] = writer(step) == NONE ? transactions.thing(step) : values[key];
                     settled[key] = -1;
                 }
             }
@@ -131,7 +131,7 @@ final class Registers {
      */
     private int writes(int[] begun, int[] last) {
         int[] latest = new int[transactions.keys()];
-        Arrays.fill(latest, NOBODY);
+        Arrays.fill(latest, NONE);
         int versions = 0;
         for (int transaction = 0; transaction < happened.length; transaction++) {
             happened[transaction] = transactions.outcome(transaction) == Outcome.OK;
@@ -157,7 +157,7 @@ final class Registers {
     /** Indexes one write. A failed write may be retried, and the value then belongs to the one that did not fail. */
     private void note(int step, int transaction) {
         int other = steps.put(step);
-        if (other == NOBODY) {
+        if (other == NONE) {
             return;
         }
         if (transactions.outcome(transaction) == Outcome.FAIL) {
@@ -171,7 +171,7 @@ final class Registers {
 
     private void reads(int[] begun, int[] shown, int[] by, int[] updating) {
         int[] own = new int[transactions.keys()];
-        Arrays.fill(own, NOBODY);
+        Arrays.fill(own, NONE);
         for (int transaction = 0; transaction < happened.length; transaction++) {
             firstReads[transaction] = size;
             int first = firstVersions[transaction];
@@ -184,16 +184,16 @@ final class Registers {
                 }
                 answered++;
                 int version = version(step);
-                int writer = version == NOBODY ? NOBODY : writers[version];
-                if (version == NOBODY || writer == transaction) {
+                int writer = version == NONE ? NONE : writers[version];
+                if (version == NONE || writer == transaction) {
                     continue;
                 }
-                if (writer != NOBODY) {
+                if (writer != NONE) {
                     happened[writer] = true;
                 }
                 int written = own[transactions.key(step)];
-                updating[size] = written >= first && step < begun[written] ? written : NOBODY;
-                if (updating[size] != NOBODY && successors[version] == NOBODY) {
+                updating[size] = written >= first && step < begun[written] ? written : NONE;
+                if (updating[size] != NONE && successors[version] == NONE) {
                     successors[version] = transaction;
                 }
                 shown[size] = version;
@@ -203,11 +203,11 @@ final class Registers {
         firstReads[happened.length] = size;
     }
 
-    /** The version that a read returned; {@link #NOBODY} if the value was never written or its writer failed. */
+    /** The version that a read returned; {@link #NONE} if the value was never written or its writer failed. */
     private int version(int read) {
         if (transactions.thing(read) == initials[transactions.key(read)]) {
             int write = writer(read);
-            if (write != NOBODY && transactions.outcome(writing(write)) != Outcome.FAIL) {
+            if (write != NONE && transactions.outcome(writing(write)) != Outcome.FAIL) {
                 throw new MalformedOperation("register " + transactions.shownKey(transactions.key(read))
                         + " is written with its initial value " + transactions.shown(transactions.initial())
                         + ", so that a read of this value does not identify its writer");
@@ -215,10 +215,10 @@ final class Registers {
             return writers.length - transactions.keys() + transactions.key(read);
         }
         int step = writer(read);
-        return step == NOBODY || transactions.outcome(writing(step)) == Outcome.FAIL ? NOBODY : stepVersions[step];
+        return step == NONE || transactions.outcome(writing(step)) == Outcome.FAIL ? NONE : stepVersions[step];
     }
 
-    /** The step that wrote what a read shows; {@link #NOBODY} where none did, as for nil. */
+    /** The step that wrote what a read shows; {@link #NONE} where none did, as for nil. */
     int writer(int read) {
         return steps.get(transactions.key(read), transactions.thing(read));
     }

@@ -59,7 +59,7 @@ final class Replay {
     /** The edges added after the {@link #known} ones and, for each, the indices of the choices that it depends on. */
     private final List<Edge> edges = new ArrayList<>();
 
-    private final List<int[]> grounds = new ArrayList<>();
+    private final List<int[]> reasons = new ArrayList<>();
     private @Nullable Edge impossible;
 
     /** An ordering constraint between two nodes. */
@@ -110,17 +110,17 @@ final class Replay {
         DependencyGraph graph = new DependencyGraph(transactions.size());
         know(graph, 1);
         for (int i = 0; i < edges.size(); i++) {
-            if (grounds.get(i).length == 0) {
-                tell(graph, edges.get(i));
+            if (reasons.get(i).length == 0) {
+                addEdge(graph, edges.get(i));
             }
         }
         if (impossible != null) {
-            tell(graph, impossible);
+            addEdge(graph, impossible);
         }
         return graph.freeze();
     }
 
-    private void tell(DependencyGraph graph, Edge edge) {
+    private void addEdge(DependencyGraph graph, Edge edge) {
         graph.add(edge.from() / places, edge.to() / places, edge.kind(), edge.cause());
     }
 
@@ -143,11 +143,11 @@ final class Replay {
             for (int i = registers.firstReads[transaction]; i < registers.firstReads[transaction + 1]; i++) {
                 int version = registers.reads[i];
                 int writer = registers.writers[version];
-                if (writer != Registers.NOBODY) {
+                if (writer != Registers.NONE) {
                     graph.add(perTransaction * writer + last, begin, WR, registers.readSteps[i]);
                 }
                 int successor = registers.successors[version];
-                if (successor != Registers.NOBODY && successor != transaction && matters(i)) {
+                if (successor != Registers.NONE && successor != transaction && matters(i)) {
                     graph.add(begin, perTransaction * successor + last, missed(), registers.readSteps[i]);
                 }
             }
@@ -167,7 +167,7 @@ final class Replay {
 
     /** Whether a read must return the current version. Cursor stability requires that only before an update. */
     private boolean matters(int read) {
-        return rule != Rule.CURSOR || registers.updates[read] != Registers.NOBODY;
+        return rule != Rule.CURSOR || registers.updates[read] != Registers.NONE;
     }
 
     private int missed() {
@@ -201,7 +201,7 @@ final class Replay {
             for (int i = registers.firstReads[transaction]; i < registers.firstReads[transaction + 1]; i++) {
                 int version = registers.reads[i];
                 if (current[registers.keys[version]] != version && matters(i)) {
-                    misfit(transaction, i);
+                    reportBadRead(transaction, i);
                     return false;
                 }
             }
@@ -211,7 +211,7 @@ final class Replay {
             int next = registers.firstVersions[transaction + 1];
             for (int version = first; rule == Rule.SNAPSHOT && version < next; version++) {
                 int writer = registers.writers[current[registers.keys[version]]];
-                if (writer != Registers.NOBODY && order.place(end(writer)) > order.place(begin(transaction))) {
+                if (writer != Registers.NONE && order.place(end(writer)) > order.place(begin(transaction))) {
                     conflict(writer, transaction, registers.versionSteps[version]);
                     return false;
                 }
@@ -241,13 +241,13 @@ final class Replay {
     }
 
     /** Resolves a read whose version has already been overwritten in the current order. */
-    private void misfit(int reader, int read) {
+    private void reportBadRead(int reader, int read) {
         int version = registers.reads[read];
         int step = registers.readSteps[read];
         int first = registers.writers[version];
         int second = registers.writers[after[version]];
         Edge later = new Edge(begin(reader), end(second), missed(), step);
-        if (first == Registers.NOBODY || isKnown(first, second)) {
+        if (first == Registers.NONE || isKnown(first, second)) {
             force(later, NOTHING);
             return;
         }
@@ -312,15 +312,15 @@ final class Replay {
     private Edge takeBack(int last) {
         Choice choice = choices.get(last);
         List<Edge> lateEdges = edges.subList(choice.edge() - known, edges.size());
-        List<int[]> lateGrounds = grounds.subList(choice.edge() - known, grounds.size());
+        List<int[]> lateReasons = reasons.subList(choice.edge() - known, reasons.size());
         List<Edge> droppedEdges = List.copyOf(lateEdges);
-        List<int[]> droppedGrounds = List.copyOf(lateGrounds);
+        List<int[]> droppedReasons = List.copyOf(lateReasons);
         order.retract(choice.edge());
         lateEdges.clear();
-        lateGrounds.clear();
+        lateReasons.clear();
         choices.subList(last, choices.size()).clear();
         for (int i = 0; i < droppedEdges.size(); i++) {
-            int[] ground = droppedGrounds.get(i);
+            int[] ground = droppedReasons.get(i);
             if (ground.length == 0 || ground[ground.length - 1] < last) {
                 put(droppedEdges.get(i), ground);
             }
@@ -336,7 +336,7 @@ final class Replay {
         int[] ground = NOTHING;
         for (int step : order.way(edge.from())) {
             if (step >= known) {
-                ground = union(ground, grounds.get(step - known));
+                ground = union(ground, reasons.get(step - known));
             }
         }
         return ground;
@@ -344,7 +344,7 @@ final class Replay {
 
     private void put(Edge edge, int[] ground) {
         edges.add(edge);
-        grounds.add(ground);
+        reasons.add(ground);
         order.put(edge.from(), edge.to(), this::undo);
     }
 

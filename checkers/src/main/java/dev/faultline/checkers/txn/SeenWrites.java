@@ -62,18 +62,18 @@ final class SeenWrites {
     static DependencyGraph of(Registers registers, boolean laterOnly) {
         SeenWrites seen = new SeenWrites(registers);
         for (int reader = 0; reader < registers.transactions.size(); reader++) {
-            seen.look(reader, laterOnly);
+            seen.scan(reader, laterOnly);
         }
         return seen.graph.freeze();
     }
 
-    private void look(int reader, boolean laterOnly) {
+    private void scan(int reader, boolean laterOnly) {
         int first = registers.firstReads[reader];
         int next = registers.firstReads[reader + 1];
         known.clear();
         for (int read = first; read < next; read++) {
             int writer = registers.writers[registers.reads[read]];
-            if (writer != Registers.NOBODY && seenBy[writer] != reader + 1) {
+            if (writer != Registers.NONE && seenBy[writer] != reader + 1) {
                 seenBy[writer] = reader + 1;
                 firsts[writer] = read;
                 graph.add(writer, reader, WR, registers.readSteps[read]);
@@ -84,11 +84,11 @@ final class SeenWrites {
         }
         for (int read = next - 1; read >= first; read--) {
             int writer = registers.writers[registers.reads[read]];
-            if (writer != Registers.NOBODY && firsts[writer] == read) {
+            if (writer != Registers.NONE && firsts[writer] == read) {
                 meet(reader, writer);
             }
             int key = registers.keys[registers.reads[read]];
-            if (laterOnly && writer != Registers.NOBODY && readers[key] == reader + 1) {
+            if (laterOnly && writer != Registers.NONE && readers[key] == reader + 1) {
                 order(reader, writer, key); // each repeated read of a register adds a constraint
             }
             if (laterOnly) {
@@ -128,7 +128,7 @@ final class SeenWrites {
     private void order(int reader, int writer, int key) {
         int read = reads[key];
         int shown = registers.writers[registers.reads[read]];
-        if (shown == Registers.NOBODY) {
+        if (shown == Registers.NONE) {
             graph.add(reader, writer, WW, registers.readSteps[read]);
         } else {
             graph.add(writer, shown, WW, registers.readSteps[read]);

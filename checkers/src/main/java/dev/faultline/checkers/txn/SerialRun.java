@@ -40,7 +40,7 @@ final class SerialRun {
     private final int[] waiting;
 
     /** For each transaction, the next one in its wait list plus 1, and the number of its steps that have passed. */
-    private final int[] beside;
+    private final int[] nextWaiting;
 
     private final int[] passed;
 
@@ -66,7 +66,7 @@ final class SerialRun {
         this.needs = new int[transactions.steps()];
         this.readers = new int[empty[transactions.keys()]];
         this.waiting = new int[readers.length];
-        this.beside = new int[size];
+        this.nextWaiting = new int[size];
         this.passed = new int[size];
         this.ranAt = new int[size];
         if (prepare()) {
@@ -201,7 +201,7 @@ final class SerialRun {
                             || (transactions.kind(step) == Transactions.APPEND
                                     && readers[version] > (needs[step] & 1)))) {
                 passed[transaction] = step - first;
-                beside[transaction] = waiting[version];
+                nextWaiting[transaction] = waiting[version];
                 waiting[version] = transaction + 1;
                 return false;
             }
@@ -224,7 +224,7 @@ final class SerialRun {
     }
 
     private void wake(int version) {
-        for (int next = waiting[version]; next != 0; next = beside[next - 1]) {
+        for (int next = waiting[version]; next != 0; next = nextWaiting[next - 1]) {
             ready.push(next - 1);
         }
         waiting[version] = 0;

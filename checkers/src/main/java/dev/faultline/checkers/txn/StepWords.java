@@ -66,15 +66,15 @@ final class StepWords {
         String name = transactions.shownKey(transactions.key(step));
         // "appended 1 to 2" would not show which number is the key.
         String key = name.matches("-?\\d+") ? (lists ? "list " : "register ") + name : name;
-        int thing = transactions.thing(step);
+        int value = transactions.thing(step);
         return switch (transactions.kind(step)) {
             case Transactions.READ ->
-                "read " + key + " as " + (lists ? list(transactions, thing) : transactions.shown(thing));
+                "read " + key + " as " + (lists ? list(transactions, value) : transactions.shown(value));
             case Transactions.ASKED -> "read " + key;
             default ->
                 lists
-                        ? "appended " + transactions.shown(thing) + " to " + key
-                        : "wrote " + transactions.shown(thing) + " to " + key;
+                        ? "appended " + transactions.shown(value) + " to " + key
+                        : "wrote " + transactions.shown(value) + " to " + key;
         };
     }
 

@@ -106,10 +106,10 @@ final class Telling {
         for (Edge edge : edges.subList(0, Math.min(Evidence.Cycle.EDGES_MAX, edges.size()))) {
             String from = names.getOrDefault(edge.from(), "?");
             String to = names.getOrDefault(edge.to(), "?");
-            Tie tie = tie(edge);
+            Tie reason = reason(edge);
             long operation = transactions.operation(edge.from()).invokedRank();
             dependencies.add(new Evidence.Dependency(
-                    operation, from, to, tie.label(from, to), tie == Tie.MISSED, why(edge, from, to)));
+                    operation, from, to, reason.label(from, to), reason == Tie.MISSED, why(edge, from, to)));
         }
         dependencies.stream()
                 .limit(EDGES_MAX)
@@ -132,10 +132,10 @@ final class Telling {
     }
 
     private Shape.Link link(Edge edge) {
-        return new Shape.Link(tie(edge), edge.cause() < 0 ? -1 : transactions.key(edge.cause()));
+        return new Shape.Link(reason(edge), edge.cause() < 0 ? -1 : transactions.key(edge.cause()));
     }
 
-    private Tie tie(Edge edge) {
+    private Tie reason(Edge edge) {
         return edge.kind() == PROCESS || edge.kind() == REALTIME ? Tie.ENDED_EARLIER : reasons.tie(edge);
     }
 
@@ -151,7 +151,7 @@ final class Telling {
                 transactions.operation(edge.from()),
                 transactions.operation(edge.to()),
                 kind,
-                tie(edge).label(from, to));
+                reason(edge).label(from, to));
     }
 
     private static List<Edge> edges(DependencyGraph graph, int[] cycle, IntUnaryOperator transaction) {

@@ -52,7 +52,7 @@ final class VersionOrders {
         for (int writer = 0; assumed.contains(KeyOrder.WRITES_FOLLOW_READS) && writer < transactions.size(); writer++) {
             for (int read = registers.firstReads[writer]; read < registers.firstReads[writer + 1]; read++) {
                 int update = registers.updates[read];
-                if (update != Registers.NOBODY && registers.writers[registers.reads[read]] != Registers.NOBODY) {
+                if (update != Registers.NONE && registers.writers[registers.reads[read]] != Registers.NONE) {
                     pairs.add(registers.reads[read], update, WW, registers.versionSteps[update]);
                 }
             }
@@ -133,7 +133,7 @@ final class VersionOrders {
         for (int i = 0; i < versions.size(); i += 2) {
             int version = versions.getInt(i);
             IntArrayList more = new IntArrayList(frontiers.get(frontier(transaction, version)));
-            if (registers.writers[version] != Registers.NOBODY && !more.contains(version)) {
+            if (registers.writers[version] != Registers.NONE && !more.contains(version)) {
                 more.add(version);
                 frontiers.put(frontier(transaction, version), more.toIntArray());
             }
@@ -180,7 +180,7 @@ final class VersionOrders {
             for (int pair = 0; pair < pairs.edges(); pair++) {
                 int from = pairs.from(pair);
                 int to = pairs.to(pair);
-                boolean initial = registers.writers[to] == Registers.NOBODY;
+                boolean initial = registers.writers[to] == Registers.NONE;
                 boolean cyclic = component[from] >= 0 && component[from] == component[to] && (to < from || !backwards);
                 if ((initial || cyclic) && counts(pair)) {
                     contradicted.set(registers.keys[to]);

@@ -75,13 +75,13 @@ final class VersionSearch {
         if (left < 0 || pairs.size() > PAIRS_MAX) {
             throw new Undecided("the register writes have too many possible orders to search");
         }
-        DependencyGraph told = rule == Rule.UPDATES ? Updates.of(registers.transactions, ordered) : ordered;
-        int[] cycle = cycle(told);
+        DependencyGraph graph = rule == Rule.UPDATES ? Updates.of(registers.transactions, ordered) : ordered;
+        int[] cycle = cycle(graph);
         if (cycle.length == 0) {
             return true;
         }
         int begun = pairs.size();
-        for (int[] pair : pairs(told, cycle)) {
+        for (int[] pair : pairs(graph, cycle)) {
             pairs.add(new int[] {pair[1], pair[0]});
             if (succeeds()) {
                 return true;
@@ -96,7 +96,7 @@ final class VersionSearch {
     static void addOrder(Registers registers, CommitOrder order, Edges graph) {
         int size = registers.transactions.size();
         int[] after = new int[registers.writers.length];
-        Arrays.fill(after, Registers.NOBODY);
+        Arrays.fill(after, Registers.NONE);
         int[] current = new int[registers.transactions.keys()];
         Arrays.setAll(current, key -> after.length - current.length + key);
         for (int place = 0; place < order.size(); place++) {
@@ -109,7 +109,7 @@ final class VersionSearch {
             for (int version = first; registers.happened(writer) && version < next; version++) {
                 int key = registers.keys[version];
                 int before = registers.writers[current[key]];
-                if (before != Registers.NOBODY) {
+                if (before != Registers.NONE) {
                     graph.add(before, writer, WW, current[key]);
                 }
                 after[current[key]] = writer;
@@ -119,10 +119,10 @@ final class VersionSearch {
         for (int reader = 0; reader < size; reader++) {
             for (int read = registers.firstReads[reader]; read < registers.firstReads[reader + 1]; read++) {
                 int version = registers.reads[read];
-                if (registers.writers[version] != Registers.NOBODY) {
+                if (registers.writers[version] != Registers.NONE) {
                     graph.add(registers.writers[version], reader, WR, version);
                 }
-                if (after[version] != Registers.NOBODY) {
+                if (after[version] != Registers.NONE) {
                     graph.add(reader, after[version], RW, version);
                 }
             }
@@ -142,8 +142,8 @@ final class VersionSearch {
     private List<int[]> pairs(DependencyGraph graph, int[] cycle) {
         List<int[]> found = new ArrayList<>();
         for (int edge : cycle) {
-            int first = graph.kind(edge) == WR ? Registers.NOBODY : registers.writers[graph.cause(edge)];
-            if (first != Registers.NOBODY) {
+            int first = graph.kind(edge) == WR ? Registers.NONE : registers.writers[graph.cause(edge)];
+            if (first != Registers.NONE) {
                 found.add(new int[] {first, graph.to(edge)});
             }
         }

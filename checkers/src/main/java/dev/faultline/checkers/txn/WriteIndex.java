@@ -8,7 +8,7 @@ import dev.faultline.checkers.history.Transactions;
  */
 final class WriteIndex {
     /** Stands for no step. */
-    static final int NOBODY = -1;
+    static final int NONE = -1;
 
     private final Transactions transactions;
 
@@ -27,7 +27,7 @@ final class WriteIndex {
         this.slots = new int[regions[transactions.keys()]];
     }
 
-    /** Enters a step, and returns the one with the same key and value that it replaces, or {@link #NOBODY}. */
+    /** Enters a step, and returns the one with the same key and value that it replaces, or {@link #NONE}. */
     int put(int step) {
         int slot = slot(transactions.key(step), transactions.thing(step));
         int other = slots[slot] - 1;
@@ -35,16 +35,16 @@ final class WriteIndex {
         return other;
     }
 
-    /** The step that wrote this to the key; {@link #NOBODY} where none did. */
-    int get(int key, int thing) {
-        return slots[slot(key, thing)] - 1;
+    /** The step that wrote this to the key; {@link #NONE} where none did. */
+    int get(int key, int value) {
+        return slots[slot(key, value)] - 1;
     }
 
-    private int slot(int key, int thing) {
+    private int slot(int key, int value) {
         int begin = regions[key];
         int mask = regions[key + 1] - begin - 1;
-        int at = (int) ((thing * 0x9E3779B97F4A7C15L) >>> 32) & mask;
-        while (slots[begin + at] != 0 && transactions.thing(slots[begin + at] - 1) != thing) {
+        int at = (int) ((value * 0x9E3779B97F4A7C15L) >>> 32) & mask;
+        while (slots[begin + at] != 0 && transactions.thing(slots[begin + at] - 1) != value) {
             at = (at + 1) & mask;
         }
         return begin + at;

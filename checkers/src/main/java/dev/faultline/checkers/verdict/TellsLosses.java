@@ -22,7 +22,7 @@ public interface TellsLosses {
      * @param name the checker's name in findings: lower case, with hyphens
      * @param claim what a valid verdict shows, as in {@link Checker#claim}
      */
-    static Checker checker(String name, String claim, TellsLosses told) {
-        return new LossChecker(name, claim, told);
+    static Checker checker(String name, String claim, TellsLosses source) {
+        return new LossChecker(name, claim, source);
     }
 }

@@ -63,11 +63,11 @@ public final class DockerSource implements ProviderSource {
         Images images = images(image.stream().toList(), steps);
         Clock clock = Clock.system();
         long began = clock.nanos();
-        List<String> swept = Sweep.run();
-        if (!swept.isEmpty()) {
+        List<String> removed = Sweep.run();
+        if (!removed.isEmpty()) {
             steps.step(
                     "swept",
-                    "leftovers of an aborted run: " + String.join(" ", swept),
+                    "leftovers of an aborted run: " + String.join(" ", removed),
                     (clock.nanos() - began) / 1_000_000);
         }
         return new DockerProvider(

@@ -79,11 +79,11 @@ public final class HostSource implements ProviderSource {
         Hosts hosts = hosts(choice, steps);
         Clock clock = Clock.system();
         long began = clock.nanos();
-        List<String> swept = hosts.sweep();
-        if (!swept.isEmpty()) {
+        List<String> removed = hosts.sweep();
+        if (!removed.isEmpty()) {
             steps.step(
                     "swept",
-                    "leftovers of an aborted run on " + String.join(" ", swept),
+                    "leftovers of an aborted run on " + String.join(" ", removed),
                     (clock.nanos() - began) / 1_000_000);
         }
         hosts.warnings().forEach(warning -> steps.step("warning", warning, 0));

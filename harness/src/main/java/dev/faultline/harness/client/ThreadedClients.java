@@ -27,9 +27,9 @@ public final class ThreadedClients implements Clients {
     private final Scheduler scheduler;
     private final Map<Integer, ProcessThread> threads = new HashMap<>();
     private final Map<ProcessThread, Deadline> deadlines = new HashMap<>();
-    private final Rush rush = new Rush();
+    private final Rush highRate = new Rush();
     private final AtomicInteger busy = new AtomicInteger();
-    private int sinceGivingWay;
+    private int sinceYield;
     private boolean watching;
 
     /** The time at which a thread's latest attempt is abandoned. */
@@ -57,15 +57,15 @@ public final class ThreadedClients implements Clients {
     public void invoke(Invocation invocation, Consumer<Completion> done) {
         ProcessThread carrier = carrier(invocation);
         long now = scheduler.nanos();
-        boolean rushed = rush.includes(now, busy.getAndIncrement(), threads.size() - 1);
+        boolean rushed = highRate.includes(now, busy.getAndIncrement(), threads.size() - 1);
         Consumer<Completion> counted = completion -> {
             busy.decrementAndGet();
             done.accept(completion);
         };
         Attempt attempt = new Attempt(invocation, counted, rushed);
         carrier.perform(attempt);
-        if (attempt.isRushed() && ++sinceGivingWay >= Math.max(ROUND_MIN, threads.size())) {
-            sinceGivingWay = 0;
+        if (attempt.isRushed() && ++sinceYield >= Math.max(ROUND_MIN, threads.size())) {
+            sinceYield = 0;
             scheduler.execute(ThreadedClients::giveWay);
         }
         long end = now + timeout.toNanos() + grace.toNanos();

@@ -98,7 +98,7 @@ public abstract class VersionedTransactions implements Transactions {
 
         @Override
         public Map<Long, Long> read(Collection<Long> rows) throws Exception {
-            look(rows.stream().map(Buffered::row).toList());
+            fetch(rows.stream().map(Buffered::row).toList());
             Map<Long, Long> values = new HashMap<>();
             for (Long row : rows) {
                 List<Long> held = now(row(row));
@@ -112,14 +112,14 @@ public abstract class VersionedTransactions implements Transactions {
         @Override
         public void write(long row, long value) throws Exception {
             if (isolation == Isolation.SNAPSHOT_ISOLATION) {
-                look(List.of(row(row)));
+                fetch(List.of(row(row)));
             }
             changes.put(row(row), List.of(value));
         }
 
         @Override
         public List<Long> list(long list) throws Exception {
-            look(List.of(ofList(list)));
+            fetch(List.of(ofList(list)));
             return now(ofList(list));
         }
 
@@ -132,7 +132,7 @@ public abstract class VersionedTransactions implements Transactions {
         }
 
         /** Fetches the records that this transaction has neither read nor written. */
-        private void look(List<String> records) throws Exception {
+        private void fetch(List<String> records) throws Exception {
             List<String> unknown = records.stream()
                     .filter(record -> !seen.containsKey(record) && !changes.containsKey(record))
                     .toList();
@@ -159,8 +159,8 @@ public abstract class VersionedTransactions implements Transactions {
                     unchanged.put(record, held.version());
                 }
             });
-            boolean nothingToAsk = changes.isEmpty() && (readsOneMoment() || unchanged.isEmpty());
-            return nothingToAsk || steps.commit(unchanged, changes);
+            boolean nothingToSend = changes.isEmpty() && (readsOneMoment() || unchanged.isEmpty());
+            return nothingToSend || steps.commit(unchanged, changes);
         }
 
         private boolean isCompared(String record) {

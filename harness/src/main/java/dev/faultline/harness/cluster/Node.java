@@ -55,14 +55,14 @@ public record Node(String name, String address, Shell shell, Way way, Topology.@
      * container addresses are not reachable.
      */
     public InetSocketAddress fromHere(int port) {
-        InetSocketAddress there = way.to(port);
-        return new InetSocketAddress(there.getHostString(), there.getPort());
+        InetSocketAddress target = way.to(port);
+        return new InetSocketAddress(target.getHostString(), target.getPort());
     }
 
     /** Like {@link #fromHere}, in the form {@code host:port}. */
     public String endpoint(int port) {
-        InetSocketAddress there = way.to(port);
-        return there.getHostString() + ":" + there.getPort();
+        InetSocketAddress target = way.to(port);
+        return target.getHostString() + ":" + target.getPort();
     }
 
     @Override

@@ -148,13 +148,13 @@ public final class Aim {
 
     /** Whether this aim allows all these nodes to be hit at once, whichever node leads. An aim at links or at a follower allows none. */
     public boolean admits(Set<String> nodes) {
-        int most = target.part() == Part.UNSPECIFIED
+        int max = target.part() == Part.UNSPECIFIED
                 ? 1
                 : target.part().size(target.pool().size());
         return source == null
                 && target.part() != Part.FOLLOWER
                 && target.pool().containsAll(nodes)
-                && nodes.size() <= most;
+                && nodes.size() <= max;
     }
 
     boolean isLeader() {

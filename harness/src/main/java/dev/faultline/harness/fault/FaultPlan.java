@@ -29,7 +29,7 @@ public record FaultPlan(
     /** The limit of {@code --overlap}, and of the number of kinds in {@code a+b}. */
     public static final int OVERLAP_MAX = 8;
 
-    private static final Duration TO_RECOVER_FROM_EACH = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(30);
 
     public FaultPlan {
         faults = List.copyOf(faults);
@@ -60,9 +60,9 @@ public record FaultPlan(
     }
 
     /** The duration of the whole plan, if each fault has this overhead in addition to its hold. */
-    public Duration timeNeeded(Duration beside) {
+    public Duration timeNeeded(Duration extra) {
         return faults.stream()
-                .map(entry -> entry.lead().plus(entry.hold()).plus(gap).plus(beside))
+                .map(entry -> entry.lead().plus(entry.hold()).plus(gap).plus(extra))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
@@ -98,7 +98,7 @@ public record FaultPlan(
                 plan.add(new Planned(plan.size() + 1, aimed, shape, Target.ONE, kind.hold(), own));
             }
         }
-        return new FaultPlan(plan, gap, TO_RECOVER_FROM_EACH);
+        return new FaultPlan(plan, gap, RECOVERY_TIME);
     }
 
     /** The kind's targets take turns, except that a shape goes to a target that can have it: only an entry has clients. */
@@ -129,13 +129,13 @@ public record FaultPlan(
     /** The most random faults that are planned to be active at once; 1 if none overlap. */
     public int overlap() {
         List<Duration> ends = new ArrayList<>();
-        int most = 1;
+        int max = 1;
         for (PlanEntry entry : faults) {
             Duration start = offsets.getOrDefault(entry.number(), Duration.ZERO);
             ends.removeIf(end -> !offsets.containsKey(entry.number()) || end.compareTo(start) <= 0);
             ends.add(start.plus(entry.hold()));
-            most = Math.max(most, ends.size());
+            max = Math.max(max, ends.size());
         }
-        return most;
+        return max;
     }
 }

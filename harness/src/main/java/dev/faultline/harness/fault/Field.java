@@ -58,7 +58,7 @@ public record Field(Cluster cluster, SystemUnderTest system, Options options, Cl
      * How long to wait for something on a node that usually happens within this time. {@code FAULTLINE_TIMEOUT_FACTOR} makes it longer,
      * except in a simulation, whose runs must be the same on every machine.
      */
-    public Duration timeout(Duration usual) {
-        return cluster.virtualTime().isPresent() ? usual : Timeouts.scaled(usual);
+    public Duration timeout(Duration base) {
+        return cluster.virtualTime().isPresent() ? base : Timeouts.scaled(base);
     }
 }

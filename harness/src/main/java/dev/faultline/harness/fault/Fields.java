@@ -68,7 +68,7 @@ public final class Fields {
         this.line = object.line();
         this.nodes = nodes;
         if (!(object.value() instanceof Map<?, ?> map)) {
-            throw complaint(object.line(), path, "must be an object");
+            throw error(object.line(), path, "must be an object");
         }
         this.fields = map;
     }
@@ -124,7 +124,7 @@ public final class Fields {
     public void only(Collection<String> known) {
         fields.forEach((name, value) -> {
             if (!known.contains(String.valueOf(name))) {
-                throw complaint(
+                throw error(
                         ((Located) value).line(),
                         within(String.valueOf(name)),
                         "no such field (" + (known.isEmpty() ? "it has none" : String.join(", ", known)) + ")");
@@ -161,34 +161,33 @@ public final class Fields {
     }
 
     /** A whole number within bounds. */
-    public long whole(String name, long least, long most) {
+    public long whole(String name, long min, long max) {
         long number = whole(name);
-        if (number < least || number > most) {
-            throw wrong(name, "must be a whole number, " + least + " to " + most + ", not " + number);
+        if (number < min || number > max) {
+            throw wrong(name, "must be a whole number, " + min + " to " + max + ", not " + number);
         }
         return number;
     }
 
     /** A number within bounds, which may have decimals. */
-    public double decimal(String name, double least, double most) {
+    public double decimal(String name, double min, double max) {
         Object value = field(name).value();
-        if (value instanceof Number number && number.doubleValue() >= least && number.doubleValue() <= most) {
+        if (value instanceof Number number && number.doubleValue() >= min && number.doubleValue() <= max) {
             return number.doubleValue();
         }
         throw wrong(
                 name,
-                "must be a number, " + Amounts.plain(least) + " to " + Amounts.plain(most) + ", not " + shown(value));
+                "must be a number, " + Amounts.plain(min) + " to " + Amounts.plain(max) + ", not " + shown(value));
     }
 
     /** A time in whole milliseconds, of a day at most. */
-    public Duration millis(String name, long least) {
+    public Duration millis(String name, long min) {
         Object value = wholeIfItIs(field(name).value());
-        if (value instanceof Long millis && millis >= least && millis <= DAY_MILLIS) {
+        if (value instanceof Long millis && millis >= min && millis <= DAY_MILLIS) {
             return Duration.ofMillis(millis);
         }
         throw wrong(
-                name,
-                "must be a whole number of milliseconds, " + least + " to " + DAY_MILLIS + ", not " + shown(value));
+                name, "must be a whole number of milliseconds, " + min + " to " + DAY_MILLIS + ", not " + shown(value));
     }
 
     /** A duration of at most a day, written in milliseconds. Decimals are rounded to the nanosecond. */
@@ -211,13 +210,13 @@ public final class Fields {
         return named;
     }
 
-    /** Groups of nodes, of which there must be at least {@code least}. */
-    public List<List<String>> sides(String name, int least) {
-        if (least == 0 && field(name).value() instanceof List<?> none && none.isEmpty()) {
+    /** Groups of nodes, of which there must be at least {@code min}. */
+    public List<List<String>> sides(String name, int min) {
+        if (min == 0 && field(name).value() instanceof List<?> none && none.isEmpty()) {
             return List.of();
         }
         List<Located> items = items(field(name), within(name));
-        if (items.size() < least) {
+        if (items.size() < min) {
             throw wrong(name, "must be at least two lists of nodes");
         }
         List<List<String>> sides = sides(items, name, notOnSides(name));
@@ -258,7 +257,7 @@ public final class Fields {
             String[] ends = text.split(ARROW, -1);
             int at = items.get(i).line();
             if (ends.length != 2 || !isName(ends[0], true) || !isName(ends[1], true) || isLoop(ends)) {
-                throw complaint(
+                throw error(
                         at,
                         where,
                         "no link \"" + text + "\" (such as n1->n2, between two of " + String.join(", ", places())
@@ -269,7 +268,7 @@ public final class Fields {
             List<String> to = resolve(ends[1], nodesBut(from), at, where);
             Set<Link> named = Links.oneWay(isOthers(ends[0]) ? resolve(ends[0], nodesBut(to), at, where) : from, to);
             if (named.isEmpty()) {
-                throw complaint(at, where, "\"" + text + "\" is not a link between two nodes");
+                throw error(at, where, "\"" + text + "\" is not a link between two nodes");
             }
             links.addAll(named);
             if (text.contains("<->")) {
@@ -298,12 +297,12 @@ public final class Fields {
 
     /** The error for a field. */
     public IllegalArgumentException wrong(String name, String what) {
-        return complaint(has(name) ? field(name).line() : line, within(name), what);
+        return error(has(name) ? field(name).line() : line, within(name), what);
     }
 
     private Located field(String name) {
         if (!(fields.get(name) instanceof Located located)) {
-            throw complaint(line, within(name), "is missing");
+            throw error(line, within(name), "is missing");
         }
         return located;
     }
@@ -319,7 +318,7 @@ public final class Fields {
             int at = items.get(i).line();
             requireName(name, others != null, at, item);
             if (roles.contains(name) && !seen.add(name)) {
-                throw complaint(at, item, "\"" + name + "\" is listed twice, and stands for the same node both times");
+                throw error(at, item, "\"" + name + "\" is listed twice, and stands for the same node both times");
             }
             named.addAll(resolve(name, Objects.requireNonNullElse(others, List.of()), at, item));
         }
@@ -369,10 +368,10 @@ public final class Fields {
             String allowed = Stream.of(places(), roles.listed(), allowOthers ? List.of(OTHERS) : List.<String>of())
                     .flatMap(List::stream)
                     .collect(Collectors.joining(", "));
-            throw complaint(at, where, "no node \"" + name + "\" (" + allowed + ")");
+            throw error(at, where, "no node \"" + name + "\" (" + allowed + ")");
         }
         if (roles.selection(name).filter(found -> found.lacksLeader(topology())).isPresent()) {
-            throw complaint(at, where, Selection.withoutLeader(name));
+            throw error(at, where, Selection.withoutLeader(name));
         }
     }
 
@@ -384,13 +383,13 @@ public final class Fields {
             }
             return fixed.isEmpty() ? nodesOfRole.apply(name) : fixed;
         } catch (IllegalArgumentException e) {
-            throw complaint(at, where, String.valueOf(e.getMessage()));
+            throw error(at, where, String.valueOf(e.getMessage()));
         }
     }
 
     private List<Located> items(Located list, String where) {
         if (!(list.value() instanceof List<?> items) || items.isEmpty()) {
-            throw complaint(list.line(), where, "must be a non-empty list");
+            throw error(list.line(), where, "must be a non-empty list");
         }
         return items.stream().map(Located.class::cast).toList();
     }
@@ -399,7 +398,7 @@ public final class Fields {
         if (located.value() instanceof String text) {
             return text;
         }
-        throw complaint(located.line(), where, "must be a string, not " + shown(located.value()));
+        throw error(located.line(), where, "must be a string, not " + shown(located.value()));
     }
 
     /** Scripts that compute times write 2000 as 2000.0. From 2^53 on, such a number may have lost digits. */
@@ -420,7 +419,7 @@ public final class Fields {
         return path.isEmpty() ? name : path + "." + name;
     }
 
-    private IllegalArgumentException complaint(int at, String where, String what) {
+    private IllegalArgumentException error(int at, String where, String what) {
         return new IllegalArgumentException(
                 file + (at == 0 ? "" : ":" + at) + ": " + (where.isEmpty() ? "" : where + ": ") + what);
     }

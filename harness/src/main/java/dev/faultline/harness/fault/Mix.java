@@ -37,23 +37,23 @@ final class Mix {
 
     /** The decks of one share. */
     private final class Dealer {
-        private final int most;
+        private final int max;
         private final List<Part> parts = new ArrayList<>();
-        private int dealt;
+        private int issued;
 
         Dealer(Share share) {
-            this.most = share.most();
+            this.max = share.most();
             for (FaultKind kind : share.kinds()) {
                 parts.add(new Part(kind, parts.isEmpty() ? seed : seed.fork("part " + parts.size())));
             }
         }
 
         boolean hasMore() {
-            return dealt < most;
+            return issued < max;
         }
 
         List<Planned> deal() {
-            dealt++;
+            issued++;
             return parts.stream().map(Part::deal).toList();
         }
     }
@@ -95,7 +95,7 @@ final class Mix {
         private final List<List<T>> suits;
         private final Dice dice;
         private final List<T> left = new ArrayList<>();
-        private int dealt;
+        private int issued;
 
         Deck(List<List<T>> suits, Seed seed) {
             this.suits = suits;
@@ -104,7 +104,7 @@ final class Mix {
 
         T deal() {
             if (left.isEmpty()) {
-                left.addAll(dice.shuffled(suits.get(dealt++ % suits.size())));
+                left.addAll(dice.shuffled(suits.get(issued++ % suits.size())));
             }
             return left.remove(left.size() - 1);
         }

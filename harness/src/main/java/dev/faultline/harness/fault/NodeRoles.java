@@ -116,13 +116,13 @@ public record NodeRoles(
      * The nodes that a name stands for. The follower is the first member that does not lead, preferably one without a fault.
      * If active faults have left its group without a leader, it is the first member that they do not target.
      *
-     * @param beside the other names in the same entry, whose nodes are not chosen as the follower
+     * @param others the other names in the same entry, whose nodes are not chosen as the follower
      * @throws IllegalArgumentException if there are none
      */
-    List<String> resolve(String name, Collection<String> beside) {
+    List<String> resolve(String name, Collection<String> others) {
         List<String> found = selection(name)
                 .map(selection -> selection.part() == Part.FOLLOWER
-                        ? follower(selection, beside)
+                        ? follower(selection, others)
                         : nodes.stream()
                                 .filter(node -> includes(selection, node))
                                 .toList())
@@ -134,10 +134,10 @@ public record NodeRoles(
         return found;
     }
 
-    private List<String> follower(Selection group, Collection<String> beside) {
+    private List<String> follower(Selection group, Collection<String> others) {
         return group.pool().stream()
                 .filter(node -> group.leader(leaders) == null ? isSpared(node) : includes(group, node))
-                .filter(node -> beside.stream().noneMatch(other -> isNamedBy(other, node, group)))
+                .filter(node -> others.stream().noneMatch(other -> isNamedBy(other, node, group)))
                 .sorted(Comparator.comparing(faulty::contains))
                 .limit(1)
                 .toList();

@@ -47,14 +47,14 @@ public final class ScheduleFile {
         write(file, faults, Map.of());
     }
 
-    /** @param beside further lists of the file, by name */
-    public static void write(Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> beside) {
-        write(file, faults, beside, Topology.NONE);
+    /** @param extras further lists of the file, by name */
+    public static void write(Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> extras) {
+        write(file, faults, extras, Topology.NONE);
     }
 
     /** Writes the file with the service name of each node ahead of the faults. */
     public static void write(
-            Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> beside, Topology topology) {
+            Path file, List<Scheduled> faults, Map<String, List<Map<String, Object>>> extras, Topology topology) {
         Map<String, Object> schedule = new LinkedHashMap<>();
         schedule.put("version", timed(faults).size() < faults.size() || Overlaps.any(faults) ? 2 : 1);
         if (!topology.members().isEmpty()) {
@@ -63,7 +63,7 @@ public final class ScheduleFile {
             schedule.put(SERVICES, services);
         }
         schedule.put("faults", faults.stream().map(ScheduleFile::written).toList());
-        schedule.putAll(beside);
+        schedule.putAll(extras);
         Json.write(file, schedule);
     }
 
@@ -201,11 +201,11 @@ public final class ScheduleFile {
             return;
         }
         Scheduled last = earlier.get(earlier.size() - 1);
-        Duration least = version == 1 ? last.end() : last.at();
-        if (next.at().compareTo(least) < 0) {
+        Duration min = version == 1 ? last.end() : last.at();
+        if (next.at().compareTo(min) < 0) {
             throw fields.wrong(
                     "atMillis",
-                    "must be " + least.toMillis() + " or more, when the previous fault "
+                    "must be " + min.toMillis() + " or more, when the previous fault "
                             + (version == 1 ? "ends (to let faults overlap, set \"version\": 2)" : "starts") + ", not "
                             + next.at().toMillis());
         }

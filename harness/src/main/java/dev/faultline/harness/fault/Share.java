@@ -34,9 +34,9 @@ public record Share(FaultKind kind, int weight, int most, List<FaultKind> during
      *
      * @throws IllegalArgumentException if a kind has no other shapes
      */
-    public static Share overlapping(List<FaultKind> kinds, int weight, int most) {
+    public static Share overlapping(List<FaultKind> kinds, int weight, int max) {
         List<FaultKind> parts = kinds.stream().map(Share::overlappingShapes).toList();
-        return new Share(parts.get(0), weight, most, parts.subList(1, parts.size()));
+        return new Share(parts.get(0), weight, max, parts.subList(1, parts.size()));
     }
 
     private static FaultKind overlappingShapes(FaultKind kind) {

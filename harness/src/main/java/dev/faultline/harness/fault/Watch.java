@@ -40,7 +40,7 @@ public final class Watch {
     /** Records the current state as the expected one. */
     public Watch(Field field) {
         this.field = field;
-        field.cluster().each(field.cluster().nodes(), node -> expected.put(node.name(), look(node)));
+        field.cluster().each(field.cluster().nodes(), node -> expected.put(node.name(), observe(node)));
     }
 
     /** Sets the test for whether a restart policy accounts for a node's process being gone or new. */
@@ -70,7 +70,7 @@ public final class Watch {
         Optional<Process> process = field.system()
                 .process(node)
                 .or(() -> excused.test(node.name()) ? Optional.of(PENDING) : Optional.empty());
-        expected.computeIfPresent(node.name(), (name, sight) -> new Sight(process, sight.fingerprint()));
+        expected.computeIfPresent(node.name(), (name, state) -> new Sight(process, state.fingerprint()));
         return process.isPresent()
                 ? Optional.empty()
                 : Optional.of(crash(node, fault, field.system().name() + " on " + node + NOT_RUNNING + when));
@@ -83,8 +83,8 @@ public final class Watch {
                         field.cluster().nodes(),
                         node -> expected.computeIfPresent(
                                 node.name(),
-                                (name, sight) -> new Sight(
-                                        sight.process(), field.cluster().fingerprint(name))));
+                                (name, state) -> new Sight(
+                                        state.process(), field.cluster().fingerprint(name))));
     }
 
     /** Compares the nodes with the expected state and records each difference once. */
@@ -140,7 +140,7 @@ public final class Watch {
         return OldRecords.crashedNode(incident).isPresent();
     }
 
-    private Sight look(Node node) {
+    private Sight observe(Node node) {
         return new Sight(field.system().process(node), fingerprint(node));
     }
 

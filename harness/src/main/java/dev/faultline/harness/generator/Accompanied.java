@@ -12,11 +12,11 @@ record Accompanied(Generator leading, Generator other) implements Generator {
     public Next next(Context context) {
         Next first = leading.next(context.branch(0));
         if (!(first instanceof Pending waiting)) {
-            return first.within(goingOn -> new Accompanied(goingOn, other));
+            return first.within(rest -> new Accompanied(rest, other));
         }
         Next second = other.next(context.branch(1));
         if (second instanceof Ready ready) {
-            return ready.within(goingOn -> new Accompanied(waiting.waiting(), goingOn));
+            return ready.within(rest -> new Accompanied(waiting.waiting(), rest));
         }
         return second instanceof Pending also
                 ? new Pending(

@@ -48,9 +48,9 @@ final class Branches {
             IntFunction<Context> contexts,
             Function<Branches, Generator> ready,
             Function<Branches, Generator> pending) {
-        Branches asked = new Branches(generators.clone());
+        Branches polled = new Branches(generators.clone());
         boolean done = true;
-        long askAgain = Pending.ON_COMPLETION;
+        long wakeAt = Pending.ON_COMPLETION;
         for (int turn = 0; turn < generators.length; turn++) {
             int i = (first + turn) % generators.length;
             Generator generator = generators[i];
@@ -64,17 +64,17 @@ final class Branches {
             Context context = contexts.apply(i);
             Next next = generator.next(context);
             if (next instanceof Ready found) {
-                asked.generators[i] = found.rest();
-                return new Ready(found.operation(), found.thread(), ready.apply(asked));
+                polled.generators[i] = found.rest();
+                return new Ready(found.operation(), found.thread(), ready.apply(polled));
             } else if (next instanceof Pending waiting) {
-                asked.generators[i] = Occupied.after(waiting, context);
-                askAgain = Math.min(askAgain, waiting.askAgainNanos());
+                polled.generators[i] = Occupied.after(waiting, context);
+                wakeAt = Math.min(wakeAt, waiting.askAgainNanos());
                 done = false;
             } else {
-                asked.generators[i] = null;
+                polled.generators[i] = null;
             }
         }
-        return done ? Next.DONE : new Pending(pending.apply(asked), askAgain);
+        return done ? Next.DONE : new Pending(pending.apply(polled), wakeAt);
     }
 
     /**
@@ -89,29 +89,29 @@ final class Branches {
             IntFunction<Context> contexts,
             Function<Branches, Generator> ready,
             Function<Branches, Generator> pending) {
-        Branches asked = new Branches(generators.clone());
+        Branches polled = new Branches(generators.clone());
         SortedMap<Integer, Ready> found = new TreeMap<>();
         boolean done = true;
-        long askAgain = Pending.ON_COMPLETION;
+        long wakeAt = Pending.ON_COMPLETION;
         for (int i = 0; i < generators.length; i++) {
             Generator generator = generators[i];
             Next next = generator == null ? Next.DONE : generator.next(contexts.apply(i));
             if (next instanceof Ready r) {
                 found.put(i, r);
             } else if (next instanceof Pending waiting) {
-                asked.generators[i] = waiting.waiting();
-                askAgain = Math.min(askAgain, waiting.askAgainNanos());
+                polled.generators[i] = waiting.waiting();
+                wakeAt = Math.min(wakeAt, waiting.askAgainNanos());
                 done = false;
             } else {
-                asked.generators[i] = null;
+                polled.generators[i] = null;
             }
         }
         if (found.isEmpty()) {
-            return done ? Next.DONE : new Pending(pending.apply(asked), askAgain);
+            return done ? Next.DONE : new Pending(pending.apply(polled), wakeAt);
         }
         int chosen = dice.oneOf(List.copyOf(found.keySet()));
         Next next = Objects.requireNonNull(found.get(chosen));
-        return next.within(rest -> ready.apply(asked.with(chosen, rest)));
+        return next.within(rest -> ready.apply(polled.with(chosen, rest)));
     }
 
     private Branches with(int index, Generator generator) {
@@ -125,11 +125,11 @@ final class Branches {
 
     /** Passes a completion to every branch. */
     Branches completedAll(Context context, Invocation invocation, Completion completion) {
-        Branches told = this;
+        Branches updated = this;
         for (int i = 0; i < size(); i++) {
-            told = told.completed(i, context.branch(i), invocation, completion);
+            updated = updated.completed(i, context.branch(i), invocation, completion);
         }
-        return told;
+        return updated;
     }
 
     /** Passes a completion to one branch. */

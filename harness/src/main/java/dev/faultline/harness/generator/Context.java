@@ -147,8 +147,8 @@ public final class Context {
     }
 
     /** Logs a line once for this position in the tree, however often the generator is polled. */
-    void sayOnce(String line) {
-        log.sayOnce(new Seed(seed), now, line);
+    void logOnce(String line) {
+        log.logOnce(new Seed(seed), now, line);
     }
 
     Memory memory() {

@@ -16,10 +16,10 @@ record Cycle(Generator fresh, long round, Generator current) implements Generato
     public Next next(Context context) {
         Next next = current.next(context.branch(round));
         if (!(next instanceof Done)) {
-            return next.within(goingOn -> new Cycle(fresh, round, goingOn));
+            return next.within(rest -> new Cycle(fresh, round, rest));
         }
         // An empty round ends the cycle, which would otherwise loop forever without time passing.
-        return fresh.next(context.branch(round + 1)).within(goingOn -> new Cycle(fresh, round + 1, goingOn));
+        return fresh.next(context.branch(round + 1)).within(rest -> new Cycle(fresh, round + 1, rest));
     }
 
     @Override

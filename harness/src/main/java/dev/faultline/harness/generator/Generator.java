@@ -60,7 +60,7 @@ public interface Generator {
 
     /** Like {@link #stagger(Rate)}, but catches up on operations that are late by less than {@code slack}. */
     default Generator stagger(Rate rate, Duration slack) {
-        return new Profiled(rate, Generators.nanos("slack", slack), true, 0, Profiled.NOT_ASKED, 0, this);
+        return new Profiled(rate, Generators.nanos("slack", slack), true, 0, Profiled.UNSTARTED, 0, this);
     }
 
     /**

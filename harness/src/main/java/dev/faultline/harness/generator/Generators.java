@@ -217,7 +217,7 @@ public final class Generators {
      * @throws IllegalArgumentException when {@code limit} is negative
      */
     public static Generator timeLimit(Duration limit, Generator generator) {
-        return new TimeLimit(nanos("limit", limit), TimeLimit.NOT_ASKED, generator);
+        return new TimeLimit(nanos("limit", limit), TimeLimit.UNSTARTED, generator);
     }
 
     /**
@@ -232,7 +232,7 @@ public final class Generators {
      * @throws IllegalArgumentException when {@code duration} is negative
      */
     public static Generator sleep(Duration duration) {
-        return new Sleep(nanos("duration", duration), Sleep.NOT_ASKED);
+        return new Sleep(nanos("duration", duration), Sleep.UNSTARTED);
     }
 
     /**

@@ -49,7 +49,7 @@ record Keys<K>(
     @Override
     public Next next(Context context) {
         if (current != null) {
-            Next next = ask(index, current, context);
+            Next next = poll(index, current, context);
             return next instanceof Done ? begin(index + stride, context) : next;
         }
         return begin(index, context);
@@ -60,16 +60,15 @@ record Keys<K>(
             return Next.DONE;
         }
         K key = source.key(number);
-        Next next = ask(number, new Scope(Memory.EMPTY, source.generator(key)), context);
+        Next next = poll(number, new Scope(Memory.EMPTY, source.generator(key)), context);
         if (next instanceof Done) {
             throw new IllegalStateException("concurrentKeys: the generator of key " + key + " has no operation");
         }
         return next;
     }
 
-    private Next ask(long number, Generator generator, Context context) {
-        Next next =
-                generator.next(context.branch(number)).within(goingOn -> new Keys<>(source, stride, number, goingOn));
+    private Next poll(long number, Generator generator, Context context) {
+        Next next = generator.next(context.branch(number)).within(rest -> new Keys<>(source, stride, number, rest));
         if (next instanceof Ready ready) {
             Operation bare = ready.operation();
             Operation keyed = new Operation(bare.function(), tuple(source.key(number), bare.value()));

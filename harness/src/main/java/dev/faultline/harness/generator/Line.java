@@ -5,7 +5,7 @@ record Line(String text) implements Generator {
 
     @Override
     public Next next(Context context) {
-        context.sayOnce(text);
+        context.logOnce(text);
         return Next.DONE;
     }
 }

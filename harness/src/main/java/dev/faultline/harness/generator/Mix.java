@@ -12,7 +12,7 @@ record Mix(List<Part> parts, long count) implements Generator {
 
     /** A part keeps its branch number, and so its random numbers, when other parts are dropped. */
     record Part(int branch, int weight, Generator generator) {
-        Part goingOn(Generator as) {
+        Part with(Generator as) {
             return new Part(branch, weight, as);
         }
     }
@@ -69,18 +69,19 @@ record Mix(List<Part> parts, long count) implements Generator {
             return parts;
         }
         List<Part> copy = new ArrayList<>(parts);
-        copy.set(index, parts.get(index).goingOn(generator));
+        copy.set(index, parts.get(index).with(generator));
         return copy;
     }
 
     /** Notifies every part, because a compare-and-set may need the value that another part has read. */
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
-        List<Part> told = parts;
+        List<Part> updated = parts;
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            told = with(told, i, part.generator().completed(context.branch(part.branch()), invocation, completion));
+            updated =
+                    with(updated, i, part.generator().completed(context.branch(part.branch()), invocation, completion));
         }
-        return told == parts ? this : new Mix(told, count);
+        return updated == parts ? this : new Mix(updated, count);
     }
 }

@@ -9,7 +9,7 @@ record OnThreads(UnaryOperator<Context> restriction, Generator inner) implements
 
     @Override
     public Next next(Context context) {
-        return inner.next(restriction.apply(context)).within(goingOn -> new OnThreads(restriction, goingOn));
+        return inner.next(restriction.apply(context)).within(rest -> new OnThreads(restriction, rest));
     }
 
     @Override

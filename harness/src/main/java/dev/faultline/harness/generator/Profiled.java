@@ -13,21 +13,21 @@ import dev.faultline.harness.operation.Invocation;
  * @param slackNanos lateness below this does not restart the schedule either
  * @param drawn whether each operation advances the position by a random amount from 0 to 2, instead of by 1
  * @param count the number of operations emitted so far
- * @param beganNanos the time of the first poll, or {@link #NOT_ASKED} before it
+ * @param beganNanos the time of the first poll, or {@link #UNSTARTED} before it
  * @param position the next operation is due when the integral of the rate reaches this value
  */
 record Profiled(
         Rate rate, long slackNanos, boolean drawn, long count, long beganNanos, double position, Generator inner)
         implements Generator {
-    static final long NOT_ASKED = -1;
+    static final long UNSTARTED = -1;
 
     static Generator of(Rate rate, boolean drawn, Generator inner) {
-        return new Profiled(rate, 0, drawn, 0, NOT_ASKED, 0, inner);
+        return new Profiled(rate, 0, drawn, 0, UNSTARTED, 0, inner);
     }
 
     @Override
     public Next next(Context context) {
-        long began = beganNanos == NOT_ASKED ? context.now() : beganNanos;
+        long began = beganNanos == UNSTARTED ? context.now() : beganNanos;
         long due = rate.nanosAfter(position);
         if (due == Rate.NEVER) {
             return Next.DONE;
@@ -51,7 +51,7 @@ record Profiled(
 
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
-        Generator told = inner.completed(context.branch(0), invocation, completion);
-        return new Profiled(rate, slackNanos, drawn, count, beganNanos, position, told);
+        Generator updated = inner.completed(context.branch(0), invocation, completion);
+        return new Profiled(rate, slackNanos, drawn, count, beganNanos, position, updated);
     }
 }

@@ -14,7 +14,7 @@ public final class Rate {
     /** The due time of an operation that never becomes due, because the rate stays 0. */
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final double MOST = 1_000_000;
+    private static final double MAX = 1_000_000;
 
     /** A tolerance far below one operation, and far above the rounding error that a run accumulates. */
     private static final double ROUNDING = 1e-6;
@@ -178,12 +178,12 @@ public final class Rate {
         double left = operations;
         double seconds = 0;
         if (recurring) {
-            double most = operationsOfAPeriod();
-            if (most == 0) {
+            double max = operationsOfAPeriod();
+            if (max == 0) {
                 return NEVER;
             }
-            double periods = Math.floor((left + ROUNDING) / most);
-            left = Math.max(0, left - periods * most);
+            double periods = Math.floor((left + ROUNDING) / max);
+            left = Math.max(0, left - periods * max);
             seconds = periods * pieces.stream().mapToDouble(Piece::seconds).sum();
         }
         for (Piece piece : pieces) {
@@ -205,7 +205,7 @@ public final class Rate {
     }
 
     private static double checked(String name, double rate) {
-        if (!(rate >= 0 && rate <= MOST)) {
+        if (!(rate >= 0 && rate <= MAX)) {
             throw new IllegalArgumentException(name + " must be 0 to 1000000 operations a second, not " + rate);
         }
         return rate;

@@ -13,16 +13,16 @@ import org.slf4j.LoggerFactory;
  */
 final class RunLog {
     private static final Logger LOG = LoggerFactory.getLogger(RunLog.class);
-    private final Set<Seed> said = new HashSet<>();
+    private final Set<Seed> logged = new HashSet<>();
 
     /** Logs the line unless this position, which its unique seed identifies, has logged before. */
-    void sayOnce(Seed place, long nanos, String line) {
-        if (said.add(place)) {
-            say(nanos, line);
+    void logOnce(Seed place, long nanos, String line) {
+        if (logged.add(place)) {
+            log(nanos, line);
         }
     }
 
-    static void say(long nanos, String line) {
+    static void log(long nanos, String line) {
         if (LOG.isInfoEnabled()) {
             LOG.info("at {} s: {}", Durations.seconds(nanos, 3), line);
         }

@@ -29,7 +29,7 @@ record Sequence(List<Generator> parts, int index, Generator current) implements 
             int asked = at;
             Next next = part.next(context.branch(asked));
             if (!(next instanceof Done)) {
-                return next.within(goingOn -> new Sequence(parts, asked, goingOn));
+                return next.within(rest -> new Sequence(parts, asked, rest));
             }
             if (++at == parts.size()) {
                 return Next.DONE;

@@ -75,8 +75,8 @@ record Split(List<Threads> groups, Branches branches, long count) implements Gen
     public Generator completed(Context context, Invocation invocation, Completion completion) {
         for (int group = 0; group < groups.size(); group++) {
             if (groups.get(group).contains(invocation.thread())) {
-                Branches told = branches.completed(group, context(context, group), invocation, completion);
-                return told == branches ? this : new Split(groups, told, count);
+                Branches updated = branches.completed(group, context(context, group), invocation, completion);
+                return updated == branches ? this : new Split(groups, updated, count);
             }
         }
         return this;

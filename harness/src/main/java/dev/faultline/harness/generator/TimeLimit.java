@@ -7,18 +7,18 @@ import dev.faultline.harness.operation.Invocation;
 /**
  * Ends a generator {@code limitNanos} after its first poll.
  *
- * @param endNanos the deadline, or {@link #NOT_ASKED} before the first poll
+ * @param endNanos the deadline, or {@link #UNSTARTED} before the first poll
  */
 record TimeLimit(long limitNanos, long endNanos, Generator inner) implements Generator {
-    static final long NOT_ASKED = -1;
+    static final long UNSTARTED = -1;
 
     @Override
     public Next next(Context context) {
-        long end = endNanos == NOT_ASKED ? context.now() + limitNanos : endNanos;
+        long end = endNanos == UNSTARTED ? context.now() + limitNanos : endNanos;
         if (context.now() >= end) {
             return Next.DONE;
         }
-        Next next = inner.next(context).within(goingOn -> new TimeLimit(limitNanos, end, goingOn));
+        Next next = inner.next(context).within(rest -> new TimeLimit(limitNanos, end, rest));
         return next instanceof Pending pending
                 ? new Pending(pending.waiting(), Math.min(pending.askAgainNanos(), end))
                 : next;

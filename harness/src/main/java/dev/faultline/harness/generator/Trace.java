@@ -18,13 +18,13 @@ record Trace(String name, Threads open, Generator inner) implements Generator {
     public Next next(Context context) {
         Next next = inner.next(context);
         Threads with = next instanceof Ready ready ? open.with(ready.thread()) : open;
-        return next.within(goingOn -> new Trace(name, with, goingOn));
+        return next.within(rest -> new Trace(name, with, rest));
     }
 
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
         if (open.contains(invocation.thread())) {
-            RunLog.say(context.now(), line(invocation, completion));
+            RunLog.log(context.now(), line(invocation, completion));
         }
         return new Trace(name, open.without(invocation.thread()), inner.completed(context, invocation, completion));
     }

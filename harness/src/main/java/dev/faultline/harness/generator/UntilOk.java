@@ -22,7 +22,7 @@ record UntilOk(Predicate<@Nullable Object> wanted, Threads open, boolean succeed
         }
         Next next = inner.next(context);
         Threads with = next instanceof Ready ready ? open.with(ready.thread()) : open;
-        return next.within(goingOn -> new UntilOk(wanted, with, false, goingOn));
+        return next.within(rest -> new UntilOk(wanted, with, false, rest));
     }
 
     @Override

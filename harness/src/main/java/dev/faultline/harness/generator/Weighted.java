@@ -6,11 +6,11 @@ package dev.faultline.harness.generator;
  * @param weight 1 to 1,000,000; a part with weight 3 is chosen three times as often as one with weight 1
  */
 public record Weighted(int weight, Generator generator) {
-    private static final int MOST = 1_000_000;
+    private static final int MAX = 1_000_000;
 
     public Weighted {
-        if (weight < 1 || weight > MOST) {
-            throw new IllegalArgumentException("weight must be 1 to " + MOST + ", not " + weight);
+        if (weight < 1 || weight > MAX) {
+            throw new IllegalArgumentException("weight must be 1 to " + MAX + ", not " + weight);
         }
     }
 

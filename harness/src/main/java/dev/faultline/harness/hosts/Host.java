@@ -45,12 +45,12 @@ final class Host implements AutoCloseable {
     private static final String AS_NODE =
             "env FAULTLINE_HOST=node PATH=\"$PATH\" FAULTLINE_CLOCK_AHEAD_NS=%d " + SCRIPT + " as %s";
 
-    private static final Duration TO_ANSWER = Timeouts.seconds(10);
-    private static final Duration TO_RENEW = Duration.ofSeconds(4);
-    private static final Duration TO_UNDO = Timeouts.seconds(50);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(10);
+    private static final Duration RENEW_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration UNDO_TIMEOUT = Timeouts.seconds(50);
 
     /** This step copies the service's data. */
-    private static final Duration TO_BEGIN = Duration.ofMinutes(15);
+    private static final Duration SETUP_TIMEOUT = Duration.ofMinutes(15);
 
     private static final int FILE = 0644;
 
@@ -78,7 +78,7 @@ final class Host implements AutoCloseable {
         this.user = user;
         this.renewing = renewing;
         this.root = isRoot() ? user : new HostShell(user, user.with(becomeRoot() + "env"));
-        user.awaitReachable(TO_ANSWER);
+        user.awaitReachable(REPLY_TIMEOUT);
         if (!root.exec("id", "-u").out().strip().equals("0")) {
             throw new ShellException(login.user() + " cannot run sudo there without a password", null);
         }
@@ -108,8 +108,8 @@ final class Host implements AutoCloseable {
     }
 
     private static ProviderException refused(String name, @Nullable String why, @Nullable Throwable cause) {
-        String said = String.valueOf(why).replaceFirst("^exit code 1: ", "");
-        return new ProviderException("--hosts: " + (said.startsWith(name) ? said : name + ": " + said), cause);
+        String reason = String.valueOf(why).replaceFirst("^exit code 1: ", "");
+        return new ProviderException("--hosts: " + (reason.startsWith(name) ? reason : name + ": " + reason), cause);
     }
 
     private boolean isRoot() {
@@ -154,7 +154,7 @@ final class Host implements AutoCloseable {
             root.remove(HostTools.FOLDER); // the run died before it uploaded the tools
             return false;
         }
-        Shell.Result over = root.exec(TO_ANSWER.multipliedBy(3), List.of(SCRIPT, "over"));
+        Shell.Result over = root.exec(REPLY_TIMEOUT.multipliedBy(3), List.of(SCRIPT, "over"));
         if (!over.ok()) {
             throw refused(name, "another run is still using it", null);
         }
@@ -164,7 +164,7 @@ final class Host implements AutoCloseable {
 
     /** Claims the host unless another run has it, and uploads what {@link #renew} needs. */
     void claim() {
-        asked(() -> {
+        attempt(() -> {
             run = root.script("claiming the host", CLAIM).orThrow();
             HostTools.bringScriptTo(root);
         });
@@ -176,22 +176,22 @@ final class Host implements AutoCloseable {
      * @param files the contents of the configuration files, by name
      */
     void equip(HostTools tools, Map<String, String> files) {
-        asked(() -> {
+        attempt(() -> {
             tools.bringTo(root);
             files.forEach((file, text) -> root.upload(text.getBytes(UTF_8), HostTools.FOLDER + "/" + file, FILE));
-            root.exec(TO_BEGIN, List.of(SCRIPT, "check", ours())).orThrow();
+            root.exec(SETUP_TIMEOUT, List.of(SCRIPT, "check", ours())).orThrow();
         });
     }
 
     /** Admits the other participants for the connectivity check. */
     void meet() {
-        asked(() ->
+        attempt(() ->
                 root.exec("env", "FAULTLINE_HOST=meet", SCRIPT, "meet", ours()).orThrow());
     }
 
     /** Takes over the host, which stops its service. */
     void begin() {
-        asked(() -> root.exec(TO_BEGIN, List.of("env", "FAULTLINE_HOST=begin", SCRIPT, "begin", ours()))
+        attempt(() -> root.exec(SETUP_TIMEOUT, List.of("env", "FAULTLINE_HOST=begin", SCRIPT, "begin", ours()))
                 .orThrow());
     }
 
@@ -199,7 +199,7 @@ final class Host implements AutoCloseable {
         return String.valueOf(run);
     }
 
-    private void asked(Runnable request) {
+    private void attempt(Runnable request) {
         try {
             request.run();
         } catch (ShellException e) {
@@ -211,7 +211,7 @@ final class Host implements AutoCloseable {
     Shell.Result exec(String program, String... words) {
         List<String> command = new ArrayList<>(List.of(HostTools.FOLDER + "/bin/" + program));
         command.addAll(List.of(words));
-        return root.exec(TO_ANSWER, command);
+        return root.exec(REPLY_TIMEOUT, command);
     }
 
     /**
@@ -236,7 +236,7 @@ final class Host implements AutoCloseable {
     /** Renews the lease, which shows the host that the harness is alive. */
     void renew() {
         renewing.with(becomeRoot() + "env")
-                .exec(TO_RENEW, List.of(SCRIPT, "renew", String.valueOf(run)))
+                .exec(RENEW_TIMEOUT, List.of(SCRIPT, "renew", String.valueOf(run)))
                 .orThrow();
     }
 
@@ -250,7 +250,7 @@ final class Host implements AutoCloseable {
         after("leave");
         String known = run;
         if (known != null) {
-            asked(() ->
+            attempt(() ->
                     root.script("removing the tools", REMOVE.formatted(known)).orThrow());
             run = null;
         }
@@ -260,9 +260,9 @@ final class Host implements AutoCloseable {
     private void after(String command) {
         String known = run;
         if (known != null) {
-            asked(() -> {
+            attempt(() -> {
                 if (root.exec("test", "-x", SCRIPT).exit() != 1) {
-                    root.exec(TO_UNDO, List.of(SCRIPT, command, known)).orThrow();
+                    root.exec(UNDO_TIMEOUT, List.of(SCRIPT, command, known)).orThrow();
                 }
             });
         }

@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Measures the offset of a host's monotonic clock from this machine's. Each clock counts from its own boot. */
 final class HostClock {
     /** The number of samples. The sample with the shortest round trip is the most accurate. */
-    private static final int LOOKS = 9;
+    private static final int SAMPLES = 9;
 
     /** A smaller offset means that both clocks belong to the same kernel. */
     private static final Duration SAME_KERNEL = Duration.ofMillis(50);
@@ -18,14 +18,14 @@ final class HostClock {
     static long aheadNanos(Shell shell, Clock clock) {
         long ahead = 0;
         long quickest = Long.MAX_VALUE;
-        for (int i = 0; i < LOOKS; i++) {
-            long asked = clock.nanos();
-            String there =
+        for (int i = 0; i < SAMPLES; i++) {
+            long start = clock.nanos();
+            String remote =
                     shell.exec(HostTools.FOLDER + "/bin/faultline-probe", "now").orThrow();
-            long took = clock.nanos() - asked;
+            long took = clock.nanos() - start;
             if (took < quickest) {
                 quickest = took;
-                ahead = Long.parseLong(there.split("\t")[0]) - asked - took / 2;
+                ahead = Long.parseLong(remote.split("\t")[0]) - start - took / 2;
             }
         }
         return Math.abs(ahead) < SAME_KERNEL.toNanos() ? 0 : ahead;

@@ -32,7 +32,7 @@ final class HostCluster implements Cluster {
 
     /** Takes over the hosts. If that fails, it restores all of them. */
     static HostCluster on(List<Host> hosts, HostTools tools, Map<String, String> service, Ports ports, Clock clock) {
-        Meeting meeting = new Meeting(hosts, ports, clock);
+        Meeting check = new Meeting(hosts, ports, clock);
         Renewal renewal = new Renewal();
         try {
             AllAtOnce.each(hosts, Host::claim);
@@ -40,10 +40,10 @@ final class HostCluster implements Cluster {
             // Check all hosts first, so that no service is stopped needlessly if one host is unsuitable.
             AllAtOnce.each(hosts, host -> {
                 Map<String, String> files = new TreeMap<>(service);
-                files.putAll(meeting.files(host));
+                files.putAll(check.files(host));
                 host.equip(tools, files);
             });
-            meeting.hold();
+            check.hold();
             AllAtOnce.each(hosts, Host::begin);
             List<Integer> numbers = IntStream.range(0, hosts.size()).boxed().toList();
             Map<Integer, Integer> entrances = SharedHost.entrances(ports, hosts.size());

@@ -40,10 +40,10 @@ public record HostService(String unit, String command, String program, String da
                 data.isEmpty() || FOLDER.matcher(data).matches(),
                 "--host-data",
                 "must be an absolute path, not " + data);
-        boolean isThere = !unit.isEmpty() || !command.isEmpty();
-        require(data.isEmpty() || isThere, "--host-data", "only with --host-unit or --host-start");
+        boolean exists = !unit.isEmpty() || !command.isEmpty();
+        require(data.isEmpty() || exists, "--host-data", "only with --host-unit or --host-start");
         require(
-                !isThere || !data.isEmpty(),
+                !exists || !data.isEmpty(),
                 "--host-data",
                 "is missing: name the service's data directory; the run works on a copy of it");
     }

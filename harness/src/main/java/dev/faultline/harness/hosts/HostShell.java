@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * @param root runs them as root
  */
 record HostShell(SshShell user, SshShell root) implements Shell {
-    private static final Duration TO_COPY = Timeouts.scaled(Duration.ofMinutes(2));
+    private static final Duration COPY_TIMEOUT = Timeouts.scaled(Duration.ofMinutes(2));
 
     @Override
     public Result exec(Duration timeout, List<String> command) {
@@ -42,7 +42,7 @@ record HostShell(SshShell user, SshShell root) implements Shell {
         String place = place();
         user.upload(content, place, 0600);
         String mode = Integer.toOctalString(permissions);
-        root.exec(TO_COPY, List.of("install", "-D", "-m", mode, "--", place, path))
+        root.exec(COPY_TIMEOUT, List.of("install", "-D", "-m", mode, "--", place, path))
                 .orThrow();
         root.exec("sync", "--", path).orThrow();
         root.exec("rm", "-f", "--", place).orThrow();
@@ -51,7 +51,7 @@ record HostShell(SshShell user, SshShell root) implements Shell {
     @Override
     public void download(String path, Path to) {
         String place = place();
-        root.exec(TO_COPY, List.of("cp", "--", path, place)).orThrow();
+        root.exec(COPY_TIMEOUT, List.of("cp", "--", path, place)).orThrow();
         try {
             user.download(place, to);
         } finally {

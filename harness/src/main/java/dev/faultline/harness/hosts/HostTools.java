@@ -33,10 +33,10 @@ public record HostTools(Path programs, String processor) {
     }
 
     void bringTo(Shell host) {
-        String there = host.exec("uname", "-m").orThrow();
-        if (!there.equals(processor)) {
+        String arch = host.exec("uname", "-m").orThrow();
+        if (!arch.equals(processor)) {
             throw new ShellException(
-                    "its CPU architecture is " + there + ", but Faultline's helper programs are built for " + processor,
+                    "its CPU architecture is " + arch + ", but Faultline's helper programs are built for " + processor,
                     null);
         }
         for (String program : List.of("faultline-probe", "faultline-clock", "toxiproxy")) {

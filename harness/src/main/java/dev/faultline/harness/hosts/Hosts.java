@@ -102,7 +102,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
     public List<String> sweep() {
         List<Host> hosts = reached();
         try {
-            return swept(hosts);
+            return cleanUp(hosts);
         } finally {
             hosts.forEach(Host::close);
         }
@@ -131,7 +131,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
         }
     }
 
-    private static List<String> swept(List<Host> hosts) {
+    private static List<String> cleanUp(List<Host> hosts) {
         List<Boolean> left = AllAtOnce.map(hosts, Host::isLeftover);
         List<Host> leftovers =
                 hosts.stream().filter(host -> left.get(hosts.indexOf(host))).toList();
@@ -160,9 +160,9 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
         }
         List<Host> hosts = reached();
         try {
-            requireApart(hosts);
-            hosts.forEach(host -> requireApart(host, ports));
-            swept(hosts);
+            requireDisjoint(hosts);
+            hosts.forEach(host -> requireDisjoint(host, ports));
+            cleanUp(hosts);
             return HostCluster.on(hosts, tools, files(), ports, clock);
         } catch (RuntimeException e) {
             hosts.forEach(Host::close);
@@ -180,7 +180,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
     }
 
     /** Partitions block traffic by port, so the system must not use the SSH port. */
-    private static void requireApart(Host host, Ports ports) {
+    private static void requireDisjoint(Host host, Ports ports) {
         try {
             host.shared().requireApart(ports);
         } catch (IllegalArgumentException e) {
@@ -189,7 +189,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
     }
 
     /** Client traffic is distinguished from peer traffic by its source address, so all addresses must differ. */
-    private static void requireApart(List<Host> hosts) {
+    private static void requireDisjoint(List<Host> hosts) {
         Set<String> addresses = hosts.stream().map(Host::address).collect(Collectors.toSet());
         if (addresses.size() < hosts.size()) {
             throw new ProviderException("--hosts: two names lead to the same host", null);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Checks that no firewall blocks the hosts from each other or from this machine. The services keep running. */
 final class Meeting {
     private static final String PROBE = "faultline-probe";
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private final List<Host> hosts;
     private final Ports ports;
@@ -62,7 +62,7 @@ final class Meeting {
 
     private void requireOpen(Host host) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host.name(), open.last()), (int) PATIENCE.toMillis());
+            socket.connect(new InetSocketAddress(host.name(), open.last()), (int) TIMEOUT.toMillis());
         } catch (IOException e) {
             throw keptOut("this machine", host, "TCP port " + open.last());
         }
@@ -78,7 +78,7 @@ final class Meeting {
 
     /** The probes send datagrams continuously. */
     private void requireDatagrams(Host host) {
-        long deadline = clock.nanos() + PATIENCE.toNanos();
+        long deadline = clock.nanos() + TIMEOUT.toNanos();
         List<String> silent = silent(host);
         while (!silent.isEmpty() && clock.nanos() < deadline) {
             pause();

@@ -27,13 +27,13 @@ final class Renewal {
 
     private void renewUntilEnded(Host host) {
         try {
-            String complaint = "";
-            while (!ended.await(complaint.isEmpty() ? SECONDS : 1, TimeUnit.SECONDS)) {
+            String problem = "";
+            while (!ended.await(problem.isEmpty() ? SECONDS : 1, TimeUnit.SECONDS)) {
                 String next = renewed(host);
-                if (!next.isEmpty() && !next.equals(complaint) && ended.getCount() > 0) {
+                if (!next.isEmpty() && !next.equals(problem) && ended.getCount() > 0) {
                     LOG.warn("{} did not get the harness's lease renewal: {}", host, next);
                 }
-                complaint = next;
+                problem = next;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -22,13 +22,13 @@ public final class Timeouts {
     private Timeouts() {}
 
     /** The limit on this machine. */
-    public static Duration scaled(Duration usual) {
-        return usual.multipliedBy(FACTOR);
+    public static Duration scaled(Duration base) {
+        return base.multipliedBy(FACTOR);
     }
 
     /** Scales a timeout in seconds for this machine. */
-    public static Duration seconds(long usual) {
-        return scaled(Duration.ofSeconds(usual));
+    public static Duration seconds(long base) {
+        return scaled(Duration.ofSeconds(base));
     }
 
     /** @throws IllegalArgumentException in one line if the environment has a factor that is not allowed */

@@ -25,7 +25,7 @@ final class Availability {
             Set<String> answers) {
         Map<String, Latencies> parts = new TreeMap<>();
         Map<String, Waits> waits = new TreeMap<>();
-        long pace = Waits.pace(calls, time);
+        long interval = Waits.interval(calls, time);
         Map<String, Uptime> levels = new TreeMap<>();
         time.load().forEach(call -> {
             boolean inside = faults.during(calls.invokedAt(call), calls.completedAt(call))
@@ -37,7 +37,7 @@ final class Availability {
                 inside ? MetricsRecord.INSIDE_FAULTS : MetricsRecord.OUTSIDE_FAULTS
             }) {
                 parts.computeIfAbsent(part, any -> new Latencies()).add(time.waited(call), time.weight(call) + 1);
-                waits.computeIfAbsent(part, any -> new Waits(calls, time, pace, conditions.isOpenLoop()))
+                waits.computeIfAbsent(part, any -> new Waits(calls, time, interval, conditions.isOpenLoop()))
                         .add(call);
             }
             String level = conditions.level().apply(calls.operation(call));

@@ -63,7 +63,7 @@ public record Leaders(boolean watched, List<Seen> seen) {
      * majority also removes the leader. A stale leader of an earlier term does not count.
      */
     @Nullable
-    Failover failover(Window fault, long stoodAt, long until) {
+    Failover failover(Window fault, long activeAt, long until) {
         if (!watched) {
             return null;
         }
@@ -84,7 +84,7 @@ public record Leaders(boolean watched, List<Seen> seen) {
                 .orElse(null);
         return next == null
                 ? new Failover(hit, null, null)
-                : new Failover(hit, next.node(), Math.max(0, next.at() - stoodAt));
+                : new Failover(hit, next.node(), Math.max(0, next.at() - activeAt));
     }
 
     /** The leader that the fault, alone or with earlier faults, removed from the majority; null for none. */

@@ -86,10 +86,10 @@ final class Overloads {
     }
 
     private Overload after(Trigger trigger, Span span) {
-        double usual = before.share() >= COLLAPSED ? before.share() : 1;
-        long back = span.backAt(usual);
+        double baseline = before.share() >= COLLAPSED ? before.share() : 1;
+        long back = span.backAt(baseline);
         long took = back - span.from;
-        if (span.to - back >= STEADY && new Span(back, span.to).share() >= BACK * usual) {
+        if (span.to - back >= STEADY && new Span(back, span.to).share() >= BACK * baseline) {
             String sentence = format("goodput was back %.1f s after %s", took / 1e9, trigger.name());
             return overload(trigger, span, Overload.RECOVERED, took, sentence);
         }
@@ -98,9 +98,9 @@ final class Overloads {
         if (wasLate(span)) {
             return overload(trigger, span, Overload.UNDECIDED, null, seen + ", but Faultline sent its requests late");
         }
-        Optional<String> doubt = doubt(trigger, span);
-        if (doubt.isPresent()) {
-            return overload(trigger, span, Overload.UNDECIDED, took, seen + doubt.get());
+        Optional<String> whyUnknown = whyUnknown(trigger, span);
+        if (whyUnknown.isPresent()) {
+            return overload(trigger, span, Overload.UNDECIDED, took, seen + whyUnknown.get());
         }
         String sentence = format(
                 "the system stayed overloaded for the %.0f s after %s (a metastable failure): at %,.0f op/s it answered"
@@ -120,7 +120,7 @@ final class Overloads {
     }
 
     /** Why the run does not show a metastable failure, as the end of a sentence. */
-    private Optional<String> doubt(Trigger trigger, Span span) {
+    private Optional<String> whyUnknown(Trigger trigger, Span span) {
         Span last = span.third(2);
         String longer = span.to < end ? "leave more time before the next burst or fault" : "raise --time-limit";
         if (span.nanos() >= STEADY && (before.share() < BACK || before.rate() < BACK * last.rate())) {
@@ -214,12 +214,12 @@ final class Overloads {
         }
 
         /** When the last second with too few answers was over. A usual share below 1 varies by chance. */
-        long backAt(double usual) {
+        long backAt(double baseline) {
             int step = (int) Math.max(REQUESTS_MIN, Math.round(rate()));
             for (int after = requests.length; after > 0; after -= step) {
                 int size = Math.min(step, after);
-                double chance = 3 * Math.sqrt(size * usual * (1 - usual));
-                if ((double) good(after - size, after) < BACK * usual * size - chance) {
+                double chance = 3 * Math.sqrt(size * baseline * (1 - baseline));
+                if ((double) good(after - size, after) < BACK * baseline * size - chance) {
                     int back = after;
                     while (!calls.down(requests[back - 1])) {
                         back--;

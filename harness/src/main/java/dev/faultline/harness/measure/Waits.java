@@ -15,11 +15,11 @@ import java.util.TreeSet;
  */
 final class Waits {
     /** Every run stores these, so that a baseline or an assertion can use them later. */
-    private static final List<Double> USUAL_PERCENTILES = List.of(50.0, 75.0, 90.0, 95.0, 99.0, 99.9, 100.0);
+    private static final List<Double> DEFAULT_PERCENTILES = List.of(50.0, 75.0, 90.0, 95.0, 99.0, 99.9, 100.0);
 
     private final CallTable calls;
     private final ClientTime time;
-    private final long pace;
+    private final long interval;
     private final boolean openLoop;
     private final Latencies answered = new Latencies();
     private long count;
@@ -30,16 +30,16 @@ final class Waits {
     /** The sum over the unanswered calls of their time until a later answer, times their weight. */
     private double unansweredWait;
 
-    /** @param pace the result of {@link #pace} */
-    Waits(CallTable calls, ClientTime time, long pace, boolean openLoop) {
+    /** @param interval the result of {@link #interval} */
+    Waits(CallTable calls, ClientTime time, long interval, boolean openLoop) {
         this.calls = calls;
         this.time = time;
-        this.pace = pace;
+        this.interval = interval;
         this.openLoop = openLoop;
     }
 
     /** The mean time in nanoseconds from one call of a client to its next, while the system serves. */
-    static long pace(CallTable calls, ClientTime time) {
+    static long interval(CallTable calls, ClientTime time) {
         return 1
                 + Math.round(time.load()
                         .filter(call -> !calls.down(call))
@@ -54,8 +54,8 @@ final class Waits {
         count++;
         nanos += (double) weight;
         if (calls.reply(call).serves()) {
-            boolean heldUpItsClient = !openLoop && calls.down(call);
-            answered.add(waited, heldUpItsClient ? Math.max(pace, Math.min(weight, waited)) : pace);
+            boolean blockedClient = !openLoop && calls.down(call);
+            answered.add(waited, blockedClient ? Math.max(interval, Math.min(weight, waited)) : interval);
         } else {
             unanswered++;
             unansweredNanos += (double) weight;
@@ -68,7 +68,7 @@ final class Waits {
         // Calls that hang are few, and calls that are refused at once take little time.
         double share = Math.max((double) unanswered / (double) count, unansweredNanos / nanos);
         Set<Double> wanted = new TreeSet<>(percentiles);
-        wanted.addAll(USUAL_PERCENTILES);
+        wanted.addAll(DEFAULT_PERCENTILES);
         Map<String, Double> millis = new LinkedHashMap<>();
         for (double percentile : wanted) {
             if (LatencySummary.isAnswered(percentile, 100 * share)) {

@@ -29,10 +29,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class Observation implements Observing {
-    private static final Duration NODES_PACE = Duration.ofSeconds(1);
-    private static final Duration RESPONSE_PACE = Duration.ofSeconds(1);
-    private static final Duration ROLE_PACE = Duration.ofMillis(500);
-    private static final Duration TO_END = Duration.ofSeconds(5);
+    private static final Duration NODES_POLL = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_POLL = Duration.ofSeconds(1);
+    private static final Duration ROLE_POLL = Duration.ofMillis(500);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final SystemUnderTest system;
     private final Clock clock;
@@ -57,12 +57,12 @@ public final class Observation implements Observing {
         if (system instanceof HasLeader has && !(system instanceof TellsRole)) {
             repeat(
                     "leader",
-                    apart(ROLE_PACE, system.leaderApart()),
+                    longer(ROLE_POLL, system.leaderApart()),
                     new Roles(roles).byLeader(cluster, has, this::now));
         }
         repeat(
                 "nodes",
-                NODES_PACE,
+                NODES_POLL,
                 () -> cluster.nodes().stream().filter(node -> known.add(node)).forEach(this::watch));
     }
 
@@ -70,21 +70,24 @@ public final class Observation implements Observing {
         repeat("samples-" + node, Duration.ZERO, new NodeSampler(node, system, samples, origin));
         repeat(
                 "response-" + node,
-                apart(RESPONSE_PACE, system.healthApart()),
+                longer(RESPONSE_POLL, system.healthApart()),
                 new ResponseTime(node, system, samples, this::now));
         shards.ifPresent(sampler -> repeat("shards-" + node, ShardSampler.PACE, () -> sampler.sample(node)));
-        if (system instanceof TellsRole tells) {
-            repeat("role-" + node, apart(ROLE_PACE, system.leaderApart()), new Roles(roles).of(node, tells, this::now));
+        if (system instanceof TellsRole source) {
+            repeat(
+                    "role-" + node,
+                    longer(ROLE_POLL, system.leaderApart()),
+                    new Roles(roles).of(node, source, this::now));
         }
     }
 
     /** Returns this interval, or the system's if that is longer. */
-    private static Duration apart(Duration pace, Duration asked) {
-        return asked.compareTo(pace) > 0 ? asked : pace;
+    private static Duration longer(Duration interval, Duration min) {
+        return min.compareTo(interval) > 0 ? min : interval;
     }
 
-    private void repeat(String name, Duration pace, Runnable action) {
-        repeated.add(new Repeated(name, pace, clock, action));
+    private void repeat(String name, Duration interval, Runnable action) {
+        repeated.add(new Repeated(name, interval, clock, action));
     }
 
     private long now() {
@@ -100,7 +103,7 @@ public final class Observation implements Observing {
     @Override
     public void close() {
         end();
-        long deadline = clock.nanos() + TO_END.toNanos();
+        long deadline = clock.nanos() + STOP_TIMEOUT.toNanos();
         repeated.forEach(r -> r.await(Duration.ofNanos(Math.max(1, deadline - clock.nanos()))));
         samples.close();
         roles.close();

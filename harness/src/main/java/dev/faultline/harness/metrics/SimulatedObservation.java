@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class SimulatedObservation implements Observing {
-    private static final Duration LOAD_PACE = Duration.ofSeconds(1);
-    private static final Duration ROLE_PACE = Duration.ofMillis(500);
+    private static final Duration LOAD_POLL = Duration.ofSeconds(1);
+    private static final Duration ROLE_POLL = Duration.ofMillis(500);
 
     private final Scheduler scheduler;
     private final JsonLines samples;
@@ -41,36 +41,36 @@ public final class SimulatedObservation implements Observing {
         shards.ifPresent(
                 sampler -> repeat(ShardSampler.PACE, () -> cluster.nodes().forEach(sampler::sample)));
         Roles roles = new Roles(changes);
-        if (system instanceof TellsRole tells) {
+        if (system instanceof TellsRole source) {
             repeat(
-                    ROLE_PACE,
+                    ROLE_POLL,
                     () -> cluster.nodes()
                             .forEach(node -> lookers.computeIfAbsent(
-                                            node.name(), name -> roles.of(node, tells, scheduler::nanos))
+                                            node.name(), name -> roles.of(node, source, scheduler::nanos))
                                     .run()));
         } else if (system instanceof HasLeader has) {
-            repeat(ROLE_PACE, roles.byLeader(cluster, has, scheduler::nanos));
+            repeat(ROLE_POLL, roles.byLeader(cluster, has, scheduler::nanos));
         }
-        if (cluster instanceof TellsLoad tells) {
+        if (cluster instanceof TellsLoad source) {
             repeat(
-                    LOAD_PACE,
+                    LOAD_POLL,
                     () -> samples.append(cluster.nodes().stream()
-                            .map(node -> sample(tells, node))
+                            .map(node -> sample(source, node))
                             .toList()));
         }
     }
 
-    private NodeSample sample(TellsLoad tells, Node node) {
-        return new NodeSample(scheduler.nanos(), node.name(), tells.load(node));
+    private NodeSample sample(TellsLoad source, Node node) {
+        return new NodeSample(scheduler.nanos(), node.name(), source.load(node));
     }
 
-    private void repeat(Duration pace, Runnable look) {
+    private void repeat(Duration interval, Runnable poll) {
         scheduler.execute(() -> {
             if (over) {
                 return;
             }
-            look.run();
-            scheduler.at(scheduler.nanos() + pace.toNanos(), () -> repeat(pace, look));
+            poll.run();
+            scheduler.at(scheduler.nanos() + interval.toNanos(), () -> repeat(interval, poll));
         });
     }
 

@@ -72,9 +72,9 @@ public sealed interface Impairment {
         }
     }
 
-    private static void within(String name, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + ": must be " + least + " to " + most + ", not " + value);
+    private static void within(String name, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(name + ": must be " + min + " to " + max + ", not " + value);
         }
     }
 }

@@ -27,17 +27,17 @@ public record Option(String name, String preset, List<String> allowed, long leas
     }
 
     /** Creates an option that takes a whole number. */
-    public static Option number(String name, String meaning, long preset, long least) {
-        return new Option(name, Long.toString(preset), List.of(), least, meaning);
+    public static Option number(String name, String meaning, long byDefault, long min) {
+        return new Option(name, Long.toString(byDefault), List.of(), min, meaning);
     }
 
     /**
      * A string, empty by default. The system or workload validates it.
      *
-     * @param like its form, such as {@code NAME:TAG}
+     * @param example its form, such as {@code NAME:TAG}
      */
-    public static Option text(String name, String meaning, String like) {
-        return new Option(name, "", List.of(like), TEXT, meaning);
+    public static Option text(String name, String meaning, String example) {
+        return new Option(name, "", List.of(example), TEXT, meaning);
     }
 
     /** What this option takes, for error messages. */
@@ -50,7 +50,7 @@ public record Option(String name, String preset, List<String> allowed, long leas
         return least == TEXT;
     }
 
-    boolean takes(String value) {
+    boolean accepts(String value) {
         if (isText()) {
             return true;
         }

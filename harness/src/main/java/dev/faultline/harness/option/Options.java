@@ -33,7 +33,7 @@ public final class Options {
                             + String.join(
                                     ", ",
                                     known.stream().map(Option::name).sorted().toList()) + ")"));
-            if (!option.takes(value)) {
+            if (!option.accepts(value)) {
                 throw new IllegalArgumentException(
                         "--option " + name + ": \"" + value + "\" is not allowed (" + option.range() + ")");
             }

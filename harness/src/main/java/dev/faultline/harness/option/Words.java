@@ -27,9 +27,9 @@ public final class Words {
     }
 
     /** Indexes the values by name. */
-    public static <T> Map<String, T> byName(List<T> things, java.util.function.Function<T, String> name) {
+    public static <T> Map<String, T> byName(List<T> items, java.util.function.Function<T, String> name) {
         Map<String, T> map = new TreeMap<>();
-        things.forEach(thing -> map.put(name.apply(thing), thing));
+        items.forEach(item -> map.put(name.apply(item), item));
         return map;
     }
 

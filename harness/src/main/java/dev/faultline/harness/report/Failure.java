@@ -46,16 +46,16 @@ public enum Failure {
      *
      * @param runs newest first
      * @param configuration groups the runs of the same test
-     * @param judged whether a run has a verdict; runs without one are ignored
+     * @param checked whether a run has a verdict; runs without one are ignored
      * @return an entry for each failed run
      * @deprecated One passing seed does not resolve a failure. Count the failures in {@code test-history.jsonl} instead.
      */
     @Deprecated(since = "0.5")
     public static <R, C> Map<R, Failure> among(
-            List<R> runs, Function<R, C> configuration, Predicate<R> judged, Predicate<R> failed) {
+            List<R> runs, Function<R, C> configuration, Predicate<R> checked, Predicate<R> failed) {
         Map<C, List<R>> tests = new HashMap<>();
         runs.stream()
-                .filter(judged)
+                .filter(checked)
                 .forEach(run -> tests.computeIfAbsent(configuration.apply(run), c -> new ArrayList<>())
                         .add(run));
         Map<R, Failure> states = new HashMap<>();

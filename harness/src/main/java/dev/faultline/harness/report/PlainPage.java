@@ -61,7 +61,7 @@ public final class PlainPage {
 
     /** Adds a relative link, or plain text if the path is absolute or could have a URL scheme. */
     public static Html link(Html html, String text, String path) {
-        boolean beside = !path.contains(":") && !path.startsWith("/") && !path.startsWith("\\");
-        return beside ? html.leaf("a", text, "href", path.replace(" ", "%20")) : html.text(text);
+        boolean relative = !path.contains(":") && !path.startsWith("/") && !path.startsWith("\\");
+        return relative ? html.leaf("a", text, "href", path.replace(" ", "%20")) : html.text(text);
     }
 }

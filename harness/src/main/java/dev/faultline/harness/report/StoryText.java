@@ -17,10 +17,10 @@ public final class StoryText {
      * Returns the lines nearest to the violation, mostly before it, with counts of the omitted lines. The last faults
      * and events before that range are included too, because they are the likely causes.
      *
-     * @param most the maximum number of trace lines, at least 1; with {@link Integer#MAX_VALUE}, only identical
+     * @param max the maximum number of trace lines, at least 1; with {@link Integer#MAX_VALUE}, only identical
      *     heartbeats share a line
      */
-    public static List<String> lines(StoryRecord story, int most) {
-        return StoryLines.of(story, most);
+    public static List<String> lines(StoryRecord trace, int max) {
+        return StoryLines.of(trace, max);
     }
 }

@@ -30,7 +30,7 @@ public final class Console implements Progress, ProviderSource.Steps {
     private final boolean terminal;
     private boolean moving;
     private boolean announced;
-    private double toldAt;
+    private double printedAt;
 
     /** Assumes a terminal if the system property {@code faultline.terminal} is true. The launcher sets it. */
     public Console(PrintStream out) {
@@ -115,24 +115,24 @@ public final class Console implements Progress, ProviderSource.Steps {
     }
 
     @Override
-    public synchronized void running(Standing standing) {
-        String time = Math.round(standing.seconds()) > Math.round(standing.ofSeconds())
+    public synchronized void running(Standing status) {
+        String time = Math.round(status.seconds()) > Math.round(status.ofSeconds())
                 ? String.format(
                         Locale.ROOT,
                         "%.0f s, %s",
-                        standing.seconds(),
-                        standing.fault().isEmpty() ? "recovery and final reads" : "past the time limit")
-                : String.format(Locale.ROOT, "%.0f/%.0f s", standing.seconds(), standing.ofSeconds());
+                        status.seconds(),
+                        status.fault().isEmpty() ? "recovery and final reads" : "past the time limit")
+                : String.format(Locale.ROOT, "%.0f/%.0f s", status.seconds(), status.ofSeconds());
         String counts = String.format(
                 Locale.ROOT,
                 "%s · %,d ok, %s%,d refused, %,d unknown",
                 time,
-                standing.ok(),
-                standing.declined() == 0 ? "" : String.format(Locale.ROOT, "%,d declined, ", standing.declined()),
-                standing.fail() - standing.declined(),
-                standing.info());
-        String fault = standing.fault().isEmpty() ? "" : " · " + standing.fault();
-        move(standing.seconds() / standing.ofSeconds(), standing.seconds(), counts + fault);
+                status.ok(),
+                status.declined() == 0 ? "" : String.format(Locale.ROOT, "%,d declined, ", status.declined()),
+                status.fail() - status.declined(),
+                status.info());
+        String fault = status.fault().isEmpty() ? "" : " · " + status.fault();
+        move(status.seconds() / status.ofSeconds(), status.seconds(), counts + fault);
     }
 
     /**
@@ -147,15 +147,15 @@ public final class Console implements Progress, ProviderSource.Steps {
             out.print("\r\u001b[K  running    " + "━".repeat(done) + "─".repeat(BAR - done) + "  " + text);
             out.flush();
             moving = true;
-        } else if (seconds - toldAt >= PLAIN_EVERY_SECONDS) {
-            toldAt = seconds;
+        } else if (seconds - printedAt >= PLAIN_EVERY_SECONDS) {
+            printedAt = seconds;
             out.println("  running    " + text);
         }
     }
 
     /** Resets the timing of the progress lines for the next run. */
     public synchronized void again() {
-        toldAt = 0;
+        printedAt = 0;
     }
 
     /** Makes room for a new line. It erases the announcement of a step, but keeps a progress bar. */

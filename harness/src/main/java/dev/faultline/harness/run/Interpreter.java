@@ -53,8 +53,8 @@ public final class Interpreter {
     private long wakeNanos = NO_WAKE;
     private boolean exhausted = true;
     private boolean abandoned;
-    private boolean asking;
-    private boolean toBeAsked;
+    private boolean polling;
+    private boolean pollScheduled;
 
     /**
      * @param seed decides all random choices of the generators
@@ -82,7 +82,7 @@ public final class Interpreter {
         generator = operations;
         exhausted = false;
         runs++;
-        scheduler.execute(this::ask);
+        scheduler.execute(this::poll);
         scheduler.runUntil(() -> exhausted && open.isEmpty());
         recorder.flush();
     }
@@ -100,22 +100,22 @@ public final class Interpreter {
     }
 
     /** Not re-entrant. On virtual time, re-entry would mean that a client advanced the clock while being invoked. */
-    private void ask() {
-        if (asking) {
+    private void poll() {
+        if (polling) {
             throw new IllegalStateException("the generator was called re-entrantly");
         }
-        asking = true;
+        polling = true;
         try {
-            askUntilItWaits();
+            pollUntilPending();
             if (unsent.isEmpty()) { // otherwise send() flushes
                 recorder.flush();
             }
         } finally {
-            asking = false;
+            polling = false;
         }
     }
 
-    private void askUntilItWaits() {
+    private void pollUntilPending() {
         while (!exhausted) {
             context = context.at(scheduler.nanos());
             Next next = generator.next(context.branch(runs));
@@ -162,19 +162,19 @@ public final class Interpreter {
         }
     }
 
-    private void await(long askAgain) {
-        if (askAgain == Pending.ON_COMPLETION) {
+    private void await(long wakeAt) {
+        if (wakeAt == Pending.ON_COMPLETION) {
             if (open.isEmpty()) {
                 throw new IllegalStateException(
                         "the generator waits for a completion, but no operation is open; check that it has a thread to use");
             }
-        } else if (askAgain <= context.now()) {
-            throw new IllegalStateException("the generator wants to be called again at " + askAgain
-                    + " ns, which is not after " + context.now());
-        } else if (askAgain < wakeNanos) {
-            wakeNanos = askAgain;
-            if (alarms.add(askAgain)) {
-                scheduler.at(askAgain, () -> wake(askAgain));
+        } else if (wakeAt <= context.now()) {
+            throw new IllegalStateException(
+                    "the generator wants to be called again at " + wakeAt + " ns, which is not after " + context.now());
+        } else if (wakeAt < wakeNanos) {
+            wakeNanos = wakeAt;
+            if (alarms.add(wakeAt)) {
+                scheduler.at(wakeAt, () -> wake(wakeAt));
             }
         }
     }
@@ -184,25 +184,25 @@ public final class Interpreter {
         alarms.remove(nanos);
         if (nanos == wakeNanos) {
             wakeNanos = NO_WAKE;
-            ask();
+            poll();
         }
     }
 
     private void complete(Invocation invocation, Completion completion) {
         if (open.remove(invocation.thread(), invocation)) {
             settle(invocation, completion);
-            askSoon();
+            pollSoon();
         } else if (!abandoned) {
             throw new IllegalStateException("completed twice: " + invocation + ", now with " + completion);
         }
     }
 
-    private void askSoon() {
-        if (!toBeAsked) {
-            toBeAsked = true;
+    private void pollSoon() {
+        if (!pollScheduled) {
+            pollScheduled = true;
             scheduler.afterThoseDue(() -> {
-                toBeAsked = false;
-                ask();
+                pollScheduled = false;
+                poll();
             });
         }
     }

@@ -12,7 +12,7 @@ public interface Progress {
         public void note(String text) {}
 
         @Override
-        public void running(Standing standing) {}
+        public void running(Standing status) {}
     };
 
     /** Reports that a step is done, and how long it took. */
@@ -27,7 +27,7 @@ public interface Progress {
     }
 
     /** Reports the current state, about ten times a second. */
-    void running(Standing standing);
+    void running(Standing status);
 
     /**
      * The current state of a run.

@@ -114,8 +114,8 @@ public final class Telling {
             console.line("");
         }
         console.sentence(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
-        List<String> story = Verbosity.isVerbose() ? verdict.story() : TerminalText.shortStory(verdict.story());
-        VerdictLines.of(verdict, story).forEach(line -> console.sentence("  " + line));
+        List<String> lines = Verbosity.isVerbose() ? verdict.story() : TerminalText.shortStory(verdict.story());
+        VerdictLines.of(verdict, lines).forEach(line -> console.sentence("  " + line));
         console.line("report: " + folder.report());
     }
 
@@ -181,7 +181,7 @@ public final class Telling {
     }
 
     private static void shards(Console console, ShardFigures shards) {
-        String least = shards.shards().stream()
+        String coldest = shards.shards().stream()
                 .filter(shard -> shard.uptime().upNanos() < shard.uptime().totalNanos())
                 .min(Comparator.comparing(shard -> (double) shard.uptime().upNanos()
                         / (double) shard.uptime().totalNanos()))
@@ -189,7 +189,7 @@ public final class Telling {
                 .orElse("");
         console.sentence(("  shards     longest time in doubt "
                         + seconds(shards.inDoubt().longest()) + ", blocked on locks "
-                        + seconds(shards.blocked().longest()) + least)
+                        + seconds(shards.blocked().longest()) + coldest)
                 .replace('\u00a0', ' '));
     }
 

@@ -36,7 +36,7 @@ public final class TestBuilder {
     private Predicate<Capability> offers = this::impliedByName;
     private Predicate<String> injects = kind -> true;
     private boolean choosesLatency = true;
-    private Function<List<String>, Map<String, String>> lacking = kinds -> Map.of();
+    private Function<List<String>, Map<String, String>> unsupported = kinds -> Map.of();
     private List<String> where = List.of();
     private String scheduleName = "";
     private Function<Path, String> ruleFileNames = Path::toString;
@@ -104,10 +104,10 @@ public final class TestBuilder {
     /**
      * The faults that this machine does not support. They are rejected if requested by name, and omitted from a mix.
      *
-     * @param lacking a function like {@link ProviderSource#lacking}
+     * @param unsupported a function like {@link ProviderSource#lacking}
      */
-    public TestBuilder lacking(Function<List<String>, Map<String, String>> lacking) {
-        this.lacking = lacking;
+    public TestBuilder lacking(Function<List<String>, Map<String, String>> unsupported) {
+        this.unsupported = unsupported;
         return this;
     }
 
@@ -162,8 +162,8 @@ public final class TestBuilder {
     }
 
     /** Injects at most this many faults of a kind. */
-    public TestBuilder faultLimit(String kind, int most) {
-        settings = settings.withEntry(Setting.FAULT_LIMITS, kind, most);
+    public TestBuilder faultLimit(String kind, int max) {
+        settings = settings.withEntry(Setting.FAULT_LIMITS, kind, max);
         return this;
     }
 
@@ -308,7 +308,7 @@ public final class TestBuilder {
     }
 
     private Test build(Seed seed, Function<List<String>, String> commandOf) {
-        ProviderSupport support = new ProviderSupport(providerName(), offers, injects, choosesLatency, lacking);
+        ProviderSupport support = new ProviderSupport(providerName(), offers, injects, choosesLatency, unsupported);
         return new Resolver(system, workload, settings, support, eachOnce)
                 .resolve(seed, new CommandPrinter(program, classPath, where, this::nameInCommand), commandOf);
     }

@@ -16,11 +16,11 @@ import java.util.Arrays;
  */
 final class HistoryTail {
     /** The limit per call. It takes a second at most, and a few calls catch up with a large history. */
-    static final long MOST_BYTES = 64L << 20;
+    static final long BYTES_MAX = 64L << 20;
 
     private static final int CHUNK = 1 << 16;
     private static final int LONGEST_LINE = 1 << 20;
-    private static final int MOST_SECONDS = 7 * 86_400;
+    private static final int SECONDS_MAX = 7 * 86_400;
     private static final byte[] BEGINNING = ascii("{:index ");
     private static final byte[] TYPE = ascii(", :type :");
     private static final byte[] PROCESS = ascii(", :process ");
@@ -51,7 +51,7 @@ final class HistoryTail {
             if (size < offset) {
                 forget();
             }
-            long stop = Math.min(size, offset + MOST_BYTES);
+            long stop = Math.min(size, offset + BYTES_MAX);
             ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
             channel.position(offset);
             while (offset < stop) {
@@ -118,7 +118,7 @@ final class HistoryTail {
             nanos = nanos * 10 + line[at] - '0';
         }
         long second = nanos / 1_000_000_000;
-        if (time < 0 || second >= MOST_SECONDS) {
+        if (time < 0 || second >= SECONDS_MAX) {
             return;
         }
         seconds = Math.max(seconds, (int) second + 1);

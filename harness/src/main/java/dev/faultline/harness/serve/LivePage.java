@@ -19,8 +19,8 @@ record LivePage(Path run, Standing standing) {
         if (standing.state().equals("judged")) {
             return "The run is checked but has no report yet; ./faultline report generates one.";
         }
-        Standing.Judged judged = standing.judged();
-        return Prose.sentence(standing.phase() + (judged == null ? "" : "; result so far: " + judged.words()));
+        Standing.Judged checked = standing.judged();
+        return Prose.sentence(standing.phase() + (checked == null ? "" : "; result so far: " + checked.words()));
     }
 
     private void drawStatus(Html html) {

@@ -56,17 +56,17 @@ final class LiveRun {
         readTest();
         readFaults();
         history.advance();
-        boolean judged = Files.exists(folder.verdict());
-        boolean running = !judged && writtenSince(now.minus(STILL_WRITTEN));
+        boolean checked = Files.exists(folder.verdict());
+        boolean running = !checked && writtenSince(now.minus(STILL_WRITTEN));
         Double elapsed = running ? elapsed(now) : null;
         double limit = test == null ? 0 : test.timeLimitSeconds();
         int to = Math.max(history.seconds(), elapsed == null ? 0 : (int) Math.min(elapsed, limit));
         int from = Math.max(0, to - SHOWN_SECONDS);
         return new Standing(
-                judged ? "judged" : running ? "running" : "ended",
-                phase(judged, running, elapsed, limit),
+                checked ? "judged" : running ? "running" : "ended",
+                phase(checked, running, elapsed, limit),
                 Files.exists(folder.report()),
-                test == null ? "" : told(test),
+                test == null ? "" : describe(test),
                 elapsed,
                 limit,
                 history.count(Outcome.OK),
@@ -79,12 +79,12 @@ final class LiveRun {
                         history.endedIn(from, to, Outcome.FAIL),
                         history.endedIn(from, to, Outcome.INFO)),
                 history.read(),
-                faults.faults().stream().map(LiveRun::told).toList(),
+                faults.faults().stream().map(LiveRun::status).toList(),
                 log.lines(),
-                judged());
+                checked());
     }
 
-    private Standing.@Nullable Judged judged() {
+    private Standing.@Nullable Judged checked() {
         LiveRecord live = Files.exists(folder.live()) ? read(folder.live(), LiveRecord.class) : null;
         if (live == null) {
             return null;
@@ -102,15 +102,15 @@ final class LiveRun {
                 Stream.concat(Stream.of(far), live.forgotten().stream()).collect(Collectors.joining("; ")), false);
     }
 
-    private static String told(TestRecord test) {
+    private static String describe(TestRecord test) {
         return Shown.cut(
                 test.system() + " " + test.version() + " · " + test.workload() + " · "
                         + test.nodes().size() + " nodes · seed " + test.seed(),
                 SUMMARY_CHARS);
     }
 
-    private String phase(boolean judged, boolean running, @Nullable Double elapsed, double limit) {
-        if (judged) {
+    private String phase(boolean checked, boolean running, @Nullable Double elapsed, double limit) {
+        if (checked) {
             return "checked";
         }
         if (!running) {
@@ -152,7 +152,7 @@ final class LiveRun {
         }
     }
 
-    private static Standing.Fault told(FaultsRecord.Window window) {
+    private static Standing.Fault status(FaultsRecord.Window window) {
         Long healEnd = window.healEnd();
         FaultsRecord.Proof proof = window.proof();
         String state = healEnd != null

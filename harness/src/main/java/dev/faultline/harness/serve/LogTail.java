@@ -12,8 +12,8 @@ import java.util.List;
 
 /** The last lines of a log, read from its end and only when it has grown. */
 final class LogTail {
-    private static final int MOST_BYTES = 1 << 14;
-    private static final int MOST_LINES = 14;
+    private static final int BYTES_MAX = 1 << 14;
+    private static final int LINES_MAX = 14;
     private static final int LINE_CHARS = 400;
 
     private final Path file;
@@ -39,7 +39,7 @@ final class LogTail {
     }
 
     private static List<String> last(FileChannel channel, long size) throws IOException {
-        long from = Math.max(0, size - MOST_BYTES);
+        long from = Math.max(0, size - BYTES_MAX);
         ByteBuffer bytes = ByteBuffer.allocate((int) (size - from));
         int read = 0;
         while (bytes.hasRemaining() && read >= 0) {
@@ -49,7 +49,7 @@ final class LogTail {
                 .lines()
                 .toList();
         int first = from > 0 && all.size() > 1 ? 1 : 0; // skips the partial first line
-        return all.subList(Math.max(first, all.size() - MOST_LINES), all.size()).stream()
+        return all.subList(Math.max(first, all.size() - LINES_MAX), all.size()).stream()
                 .map(line -> Shown.cut(line, LINE_CHARS))
                 .toList();
     }

@@ -29,7 +29,7 @@ final class Site implements HttpHandler {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String PLAIN = "text/plain; charset=utf-8";
     private static final String JSON_TYPE = "application/json";
-    private static final int MOST_LIVE_RUNS = 64;
+    private static final int LIVE_RUNS_MAX = 64;
 
     private final Kept kept;
     private final boolean loopbackOnly;
@@ -40,7 +40,7 @@ final class Site implements HttpHandler {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Path, LiveRun> eldest) {
-            return size() > MOST_LIVE_RUNS;
+            return size() > LIVE_RUNS_MAX;
         }
     };
 
@@ -120,8 +120,8 @@ final class Site implements HttpHandler {
                 return true;
             }
             if (run.isPresent() && ending.equals("json")) {
-                byte[] standing = JSON.writeValueAsBytes(live(run.get()).standing(clock.wall()));
-                answer.bytes(JSON_TYPE, Answer.FOREIGN, standing);
+                byte[] status = JSON.writeValueAsBytes(live(run.get()).standing(clock.wall()));
+                answer.bytes(JSON_TYPE, Answer.FOREIGN, status);
                 return true;
             }
             return false;

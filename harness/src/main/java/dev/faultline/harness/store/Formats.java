@@ -35,7 +35,7 @@ public final class Formats {
         }
         for (Class<? extends Format.Upgrade> upgrade :
                 List.of(format.upgrades()).subList(version - 1, known - 1)) {
-            made(upgrade).upgrade(whole);
+            instantiate(upgrade).upgrade(whole);
         }
         return JSON.writeValueAsBytes(whole);
     }
@@ -78,7 +78,7 @@ public final class Formats {
         return parser.getValueAsInt();
     }
 
-    private static Format.Upgrade made(Class<? extends Format.Upgrade> upgrade) {
+    private static Format.Upgrade instantiate(Class<? extends Format.Upgrade> upgrade) {
         try {
             return upgrade.getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException e) {

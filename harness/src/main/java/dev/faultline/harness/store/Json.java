@@ -59,7 +59,7 @@ public final class Json {
         } catch (NoSuchFileException e) {
             throw new DamagedFileException(file, "no such file", e);
         } catch (JsonMappingException e) {
-            throw new DamagedFileException(file, complaint(e), e);
+            throw new DamagedFileException(file, message(e), e);
         } catch (JsonProcessingException e) {
             throw new DamagedFileException(file, syntax(e), e);
         } catch (IOException e) {
@@ -110,7 +110,7 @@ public final class Json {
     }
 
     /** Describes a mapping error by the file's fields rather than by Java classes. */
-    private static String complaint(JsonMappingException e) {
+    private static String message(JsonMappingException e) {
         Throwable cause = e.getCause();
         if (e instanceof ValueInstantiationException && cause != null && cause.getMessage() != null) {
             return cause.getMessage();

@@ -44,7 +44,7 @@ public record LoadFigures(SortedMap<String, Long> done, List<Takeover> takeovers
     /** The busiest node's task count divided by the mean; null if no task was done. */
     public @Nullable Double maxOverMean() {
         double sum = done.values().stream().mapToDouble(tasks -> tasks).sum();
-        double most = done.values().stream().mapToDouble(tasks -> tasks).max().orElse(0);
-        return sum == 0 ? null : Double.valueOf(most * done.size() / sum);
+        double max = done.values().stream().mapToDouble(tasks -> tasks).max().orElse(0);
+        return sum == 0 ? null : Double.valueOf(max * done.size() / sum);
     }
 }

@@ -239,22 +239,23 @@ public record MetricsRecord(
         return recovery.stream().filter(f -> f.includes(fault)).findFirst().orElse(null);
     }
 
-    public MetricsRecord with(List<Outcome> judged) {
-        return with(judged, elections, partitions, levels, load);
+    public MetricsRecord with(List<Outcome> outcomes) {
+        return with(outcomes, elections, partitions, levels, load);
     }
 
     public MetricsRecord with(@Nullable ElectionFigures measured) {
         return with(objectives, measured, partitions, levels, load);
     }
 
-    public MetricsRecord with(List<PartitionFigures> parted, List<LevelFigures> byLevel, @Nullable LoadFigures spread) {
-        return with(objectives, elections, parted, byLevel, spread);
+    public MetricsRecord with(
+            List<PartitionFigures> byPartition, List<LevelFigures> byLevel, @Nullable LoadFigures spread) {
+        return with(objectives, elections, byPartition, byLevel, spread);
     }
 
     private MetricsRecord with(
-            List<Outcome> judged,
+            List<Outcome> outcomes,
             @Nullable ElectionFigures voted,
-            List<PartitionFigures> parted,
+            List<PartitionFigures> byPartition,
             List<LevelFigures> byLevel,
             @Nullable LoadFigures spread) {
         return new MetricsRecord(
@@ -263,10 +264,10 @@ public record MetricsRecord(
                 replies,
                 recovery,
                 recoverySeconds,
-                judged,
+                outcomes,
                 voted,
                 reads,
-                parted,
+                byPartition,
                 byLevel,
                 spread,
                 availability,
@@ -329,7 +330,7 @@ public record MetricsRecord(
     /** Returns the operations on each side of the named partition, or null if they are not known. */
     public @Nullable PartitionFigures partition(String fault) {
         return partitions.stream()
-                .filter(parted -> parted.fault().equals(fault))
+                .filter(partition -> partition.fault().equals(fault))
                 .findFirst()
                 .orElse(null);
     }

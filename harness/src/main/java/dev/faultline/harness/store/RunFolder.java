@@ -31,7 +31,7 @@ public record RunFolder(Path path) {
         try {
             Files.createDirectories(parent);
             Path path = parent.resolve(stamp);
-            for (int i = 2; !made(path); i++) {
+            for (int i = 2; !tryCreate(path); i++) {
                 path = parent.resolve(stamp + "-" + i);
             }
             RunFolder folder = new RunFolder(path);
@@ -43,7 +43,7 @@ public record RunFolder(Path path) {
     }
 
     /** Returns false if another run that began in the same second has already created the directory. */
-    private static boolean made(Path path) throws IOException {
+    private static boolean tryCreate(Path path) throws IOException {
         try {
             Files.createDirectory(path);
             return true;

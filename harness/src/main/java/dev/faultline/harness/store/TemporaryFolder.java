@@ -47,7 +47,7 @@ public final class TemporaryFolder implements AutoCloseable {
     /** A directory that stays when a shutdown begins, for work that goes on after Ctrl-C and then closes it. */
     public static TemporaryFolder createForOrderlyStop(String purpose) {
         try {
-            return new TemporaryFolder(made(purpose));
+            return new TemporaryFolder(createLocked(purpose));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary directory: " + e.getMessage(), e);
         }
@@ -69,7 +69,7 @@ public final class TemporaryFolder implements AutoCloseable {
      */
     public static Path file(String purpose, String text) {
         try {
-            Path folder = made(purpose);
+            Path folder = createLocked(purpose);
             Path file = Files.createTempFile(folder, "", "");
             // The JVM deletes these in reverse order.
             Stream.of(folder, folder.resolve(LOCK), file)
@@ -97,7 +97,7 @@ public final class TemporaryFolder implements AutoCloseable {
         }
     }
 
-    private static Path made(String purpose) throws IOException {
+    private static Path createLocked(String purpose) throws IOException {
         synchronized (OURS) {
             Path path = Files.createTempDirectory(NAME + purpose + "-");
             // The file gets its final name only once it is locked, so that no other process finds it unlocked.
@@ -106,12 +106,12 @@ public final class TemporaryFolder implements AutoCloseable {
             OURS.put(path, lock);
             lock.lock();
             Files.move(fresh, path.resolve(LOCK));
-            sweepBeside(path);
+            removeStaleSiblings(path);
             return path;
         }
     }
 
-    private static void sweepBeside(Path own) throws IOException {
+    private static void removeStaleSiblings(Path own) throws IOException {
         try (Stream<Path> all = Files.list(Objects.requireNonNull(own.getParent()))) {
             all.filter(path -> path.getFileName().toString().startsWith(NAME))
                     .filter(path -> !OURS.containsKey(path) && Files.isRegularFile(path.resolve(LOCK)))

@@ -464,7 +464,7 @@ public record TestRecord(
     }
 
     /** A copy with other objectives. */
-    public TestRecord withObjectives(List<String> asked) {
+    public TestRecord withObjectives(List<String> wanted) {
         return new TestRecord(
                 seed,
                 faultline,
@@ -486,7 +486,7 @@ public record TestRecord(
                 environment,
                 command,
                 expect,
-                asked,
+                wanted,
                 faultHoldSeconds,
                 slowAfterSeconds,
                 variables,

@@ -16,13 +16,13 @@ public interface ChangesMembership {
      * The members that this node reports, by node name; a member that is not one of the cluster's nodes has the
      * system's own name for it. Empty if the node does not answer.
      */
-    Optional<SortedSet<String>> members(Node teller, Cluster cluster);
+    Optional<SortedSet<String>> members(Node node, Cluster cluster);
 
     /** Removes a member. Its process may keep running for a while. */
-    void removeMember(Node member, Node asked);
+    void removeMember(Node member, Node via);
 
     /** Makes the node, on which the system does not run, a member without any data, and starts it. */
-    void addMember(Node newcomer, Node asked, Options options);
+    void addMember(Node newcomer, Node via, Options options);
 
     /** Whether the node has caught up: it answers a read that sees everything acknowledged before. */
     boolean hasCaughtUp(Node node);

@@ -108,7 +108,7 @@ public interface SystemUnderTest {
      * @throws IllegalArgumentException with a one-line message if it cannot
      */
     default void requireRunsOn(ProviderSource provider) {
-        if (providers().contains(provider.name()) || ownProvider().isPresent() || !goesByNeeds()) {
+        if (providers().contains(provider.name()) || ownProvider().isPresent() || !usesNeeds()) {
             requireRunsOn(provider.name());
             return;
         }
@@ -124,7 +124,7 @@ public interface SystemUnderTest {
     }
 
     /** Whether no class has restricted it to named providers without also stating its needs. */
-    private boolean goesByNeeds() {
+    private boolean usesNeeds() {
         try {
             Class<?> needs = getClass().getMethod("needs").getDeclaringClass();
             Class<?> names = getClass().getMethod("providers").getDeclaringClass();
@@ -246,7 +246,7 @@ public interface SystemUnderTest {
      * Empty if the cluster has recovered, otherwise what is still wrong. By default it has recovered when every node is
      * {@link #ready}.
      */
-    default Optional<String> recovered(Cluster cluster, Duration patience) {
+    default Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Node> nodes = cluster.nodes();
         List<Boolean> ready = cluster.map(nodes, this::ready);
         String ill = IntStream.range(0, nodes.size())

@@ -28,7 +28,7 @@ public final class Conversation<R> {
     private final VirtualScheduler scheduler;
     private final Callable<R> code;
     private final End<R> end;
-    private final List<Reply<?>> heard = new ArrayList<>(2);
+    private final List<Reply<?>> replies = new ArrayList<>(2);
     /** Null unless the code waits on a thread, and so runs only once. */
     private final @Nullable Coroutine coroutine;
 
@@ -101,19 +101,19 @@ public final class Conversation<R> {
         if (suspended) {
             throw new Suspended();
         }
-        if (had == heard.size()) {
-            ask(timeout, had, request);
+        if (had == replies.size()) {
+            call(timeout, had, request);
         }
-        return Answers.valueOf((Reply<T>) heard.get(had++));
+        return Answers.valueOf((Reply<T>) replies.get(had++));
     }
 
-    private <T extends @Nullable Object> void ask(Duration timeout, int number, Consumer<Consumer<Reply<T>>> request) {
+    private <T extends @Nullable Object> void call(Duration timeout, int number, Consumer<Consumer<Reply<T>>> request) {
         try {
-            request.accept(reply -> hear(number, reply));
+            request.accept(reply -> onReply(number, reply));
         } catch (RuntimeException e) {
-            hear(number, Reply.failed(e)); // so that later attempts do not repeat the request
+            onReply(number, Reply.failed(e)); // so that later attempts do not repeat the request
         }
-        if (heard.size() == number) {
+        if (replies.size() == number) {
             scheduler.at(scheduler.nanos() + timeout.toNanos(), () -> deadline(number, timeout));
             suspended = true;
             if (coroutine != null) {
@@ -127,19 +127,19 @@ public final class Conversation<R> {
 
     private void deadline(int number, Duration timeout) {
         if (awaits(number)) {
-            hear(number, Reply.failed(Answers.overdue(timeout)));
+            onReply(number, Reply.failed(Answers.overdue(timeout)));
         }
     }
 
     private boolean awaits(int number) {
-        return !over && heard.size() == number;
+        return !over && replies.size() == number;
     }
 
-    private void hear(int number, Reply<?> reply) {
+    private void onReply(int number, Reply<?> reply) {
         if (!awaits(number)) {
             return; // a late or duplicate reply
         }
-        heard.add(reply);
+        replies.add(reply);
         if (!trying) {
             scheduler.execute(this::attempt);
         }

@@ -30,7 +30,7 @@ public final class RealScheduler implements Scheduler {
      * When the submission queue was last drained. Tasks that were due by then run without another read of the clock or
      * the queue.
      */
-    private long lookedNanos = Long.MIN_VALUE;
+    private long polledNanos = Long.MIN_VALUE;
 
     /** Creates a scheduler whose time starts now. */
     public RealScheduler(Clock clock) {
@@ -75,10 +75,10 @@ public final class RealScheduler implements Scheduler {
 
     private Task next() throws InterruptedException {
         while (!Thread.interrupted()) {
-            if (!tasks.isEmpty() && tasks.first().moment <= lookedNanos) {
+            if (!tasks.isEmpty() && tasks.first().moment <= polledNanos) {
                 return tasks.remove();
             }
-            lookedNanos = nanos();
+            polledNanos = nanos();
             for (Brought one = brought.poll(); one != null; one = brought.poll()) {
                 tasks.add(new Task(one.nanos, order++, one.action));
             }

@@ -130,11 +130,11 @@ final class HelpText {
         }
         List<FaultKind> kinds = new ArrayList<>(Faults.available());
         if (command.name().equals("faults")) {
-            List<FaultKind> usual = kinds.stream()
+            List<FaultKind> defaults = kinds.stream()
                     .filter(kind -> kind.byDefault() || Faults.names().contains(kind.name()))
                     .toList();
-            kinds.removeAll(usual);
-            names("Default kinds, where the system and the provider support them", Faults.names(usual));
+            kinds.removeAll(defaults);
+            names("Default kinds, where the system and the provider support them", Faults.names(defaults));
             names("Kinds that are injected only if --faults names them", Faults.names(kinds));
         } else {
             names("Kinds for --faults (\"faultline list faults\" explains them)", Faults.names(kinds));

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Puts issued certificates into the containers of a Compose file, and replaces those of its nodes. */
 final class Certificates implements HasCertificates, NodeCertificates {
 
-    private static final Duration TO_RELOAD = Duration.ofSeconds(20);
+    private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(20);
 
     /** Health checks and reload commands connect to these. */
     private static final List<String> LOCAL = List.of("localhost", "127.0.0.1");
@@ -61,8 +61,8 @@ final class Certificates implements HasCertificates, NodeCertificates {
     }
 
     /** Copies the files into a container that is not a node's. */
-    void fill(DockerClient engine, String id, AuxiliaryContainer beside) {
-        fill(new Container(engine, id, beside.name(), beside.service(), beside.host(), List.of()));
+    void fill(DockerClient engine, String id, AuxiliaryContainer auxiliary) {
+        fill(new Container(engine, id, auxiliary.name(), auxiliary.service(), auxiliary.host(), List.of()));
     }
 
     private void fill(Container container) {
@@ -105,10 +105,10 @@ final class Certificates implements HasCertificates, NodeCertificates {
     public void reload(Node node, Cluster cluster) {
         List<String> command = files(node.name()).orElseThrow().reload().command();
         if (!command.isEmpty()) {
-            Shell.Result result = Guests.of(cluster).exec(node, TO_RELOAD, command);
+            Shell.Result result = Guests.of(cluster).exec(node, RELOAD_TIMEOUT, command);
             if (!result.ok()) {
                 throw new IllegalStateException(
-                        ComposeFile.SECTION + ".certificates.reload on " + node + " " + result.summary(TO_RELOAD));
+                        ComposeFile.SECTION + ".certificates.reload on " + node + " " + result.summary(RELOAD_TIMEOUT));
             }
         }
     }

@@ -41,7 +41,7 @@ record ClientUrl(@Nullable Object client, Login login) {
                         ? rest.startsWith(value) && rest.lastIndexOf('@') == value.length()
                         : rest.equals(value) || rest.startsWith(value + following))
                 .max(Comparator.comparingInt(String::length));
-        Optional<String> password = written.flatMap(value -> meant(value, secrets));
+        Optional<String> password = written.flatMap(value -> intended(value, secrets));
         if (password.isEmpty()) {
             return new ClientUrl(client, given);
         }
@@ -56,7 +56,7 @@ record ClientUrl(@Nullable Object client, Login login) {
      * Returns the password that this value in a URL stands for. Returns empty, which leaves the URL unchanged, if the
      * value looks percent-encoded and no service gets it in either form.
      */
-    private static Optional<String> meant(String value, FileSecrets secrets) {
+    private static Optional<String> intended(String value, FileSecrets secrets) {
         Optional<String> decoded = Secret.decoded(value);
         boolean looksEncoded = decoded.isPresent() && ESCAPE.matcher(value).find() && !value.matches("(?s).*[&\\s].*");
         return decoded.filter(secrets::isGivenToService)

@@ -75,16 +75,16 @@ record ComposeFile(
         Variables variables = toDo.isPresent() ? new Variables(known).lenient() : new Variables(known);
         YamlLoader reading = new YamlLoader(project -> variables.with(project::variable));
         UnaryOperator<IllegalArgumentException> explained = e -> {
-            String complaint = String.valueOf(e.getMessage());
+            String message = String.valueOf(e.getMessage());
             // The error message may quote a value.
             referenced.forEach(variable -> Secrets.addSetting(variable, known.getOrDefault(variable, "")));
-            Secret.in(complaint).forEach(found -> Secrets.add(found.secret()));
+            Secret.in(message).forEach(found -> Secrets.add(found.secret()));
             List<String> empty = variables.missing().stream()
-                    .filter(variable -> reading.line(complaint).matches(".*\\$\\{?" + variable + "\\b.*"))
+                    .filter(variable -> reading.line(message).matches(".*\\$\\{?" + variable + "\\b.*"))
                     .toList();
             return empty.isEmpty()
                     ? e
-                    : new IllegalArgumentException(complaint + " (no value: " + String.join(", ", empty) + ")", e);
+                    : new IllegalArgumentException(message + " (no value: " + String.join(", ", empty) + ")", e);
         };
         try {
             Set<String> blocking = new LinkedHashSet<>();
@@ -163,7 +163,7 @@ record ComposeFile(
     }
 
     private static String projectName(SourceFiles sources, Map<String, String> known) {
-        String name = Stream.of(known.getOrDefault(PROJECT_NAME, ""), sources.said("name", new Variables(known)))
+        String name = Stream.of(known.getOrDefault(PROJECT_NAME, ""), sources.value("name", new Variables(known)))
                 .map(ComposeFile::plain)
                 .filter(given -> !given.isEmpty())
                 .findFirst()
@@ -192,8 +192,8 @@ record ComposeFile(
         ConfigsAndSecrets given = new ConfigsAndSecrets(top);
         SharedNetwork network = new SharedNetwork(top, taking);
         Map<String, Service> services = new LinkedHashMap<>();
-        Set<String> there = taking.stream().map(Setting::name).collect(Collectors.toSet());
-        taking.forEach(service -> services.put(service.name(), Service.of(service, volumes, given, network, there)));
+        Set<String> present = taking.stream().map(Setting::name).collect(Collectors.toSet());
+        taking.forEach(service -> services.put(service.name(), Service.of(service, volumes, given, network, present)));
         if (services.isEmpty()) {
             throw all.wrong("defines no services");
         }

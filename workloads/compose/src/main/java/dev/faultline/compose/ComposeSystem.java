@@ -87,7 +87,7 @@ public final class ComposeSystem {
 
     /** The file that Docker Compose would read in this directory. */
     public static Optional<Path> fileIn(Path directory) {
-        return SourceFiles.USUAL.stream()
+        return SourceFiles.DEFAULT_NAMES.stream()
                 .map(directory::resolve)
                 .filter(Files::isRegularFile)
                 .findFirst();

@@ -135,9 +135,9 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
             return new CommandProbe.Control(command);
         }
 
-        private static List<Integer> exitCodes(Setting entry, String key, int least) {
+        private static List<Integer> exitCodes(Setting entry, String key, int min) {
             return entry.get(key, Setting::each).orElse(List.of()).stream()
-                    .map(code -> (int) code.number(least, 255))
+                    .map(code -> (int) code.number(min, 255))
                     .toList();
         }
 

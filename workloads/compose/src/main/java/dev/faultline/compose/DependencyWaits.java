@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 
 /** Awaits the conditions of {@code depends_on}. A wait fails when its time is over, and at once when the container has exited. */
 final class DependencyWaits {
-    private static final Duration LEAST = Duration.ofMinutes(2);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT_MIN = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Optional<Duration> startsWithin;
     private final Check.Probe probe;
@@ -79,13 +79,13 @@ final class DependencyWaits {
                 throw new IllegalStateException(otherwise + ", and the run was stopped");
             }
             Duration limit = startsWithin
-                    .or(() -> check.get().map(GuestCheck::startsWithin).filter(time -> time.compareTo(LEAST) > 0))
-                    .orElse(LEAST);
+                    .or(() -> check.get().map(GuestCheck::startsWithin).filter(time -> time.compareTo(TIMEOUT_MIN) > 0))
+                    .orElse(TIMEOUT_MIN);
             if (clock.nanos() - began >= limit.toNanos()) {
                 throw new IllegalStateException(otherwise + " after " + Excerpts.seconds(limit) + " ("
                         + ComposeFile.SECTION + ".starts-within sets this limit): " + why.get());
             }
-            clock.pause(PACE.toNanos());
+            clock.pause(POLL.toNanos());
         }
     }
 

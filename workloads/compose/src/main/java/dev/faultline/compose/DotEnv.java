@@ -38,9 +38,9 @@ final class DotEnv {
         if (!named.isEmpty()) {
             return List.of(named.split(",")).stream().map(folder::resolve).toList();
         }
-        Path usual = folder.resolve(".env");
+        Path dotEnv = folder.resolve(".env");
         boolean disabled =
                 environment.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").matches("(?i)1|t|true");
-        return disabled || !Files.isRegularFile(usual) ? List.of() : List.of(usual);
+        return disabled || !Files.isRegularFile(dotEnv) ? List.of() : List.of(dotEnv);
     }
 }

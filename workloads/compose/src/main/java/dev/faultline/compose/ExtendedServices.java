@@ -48,8 +48,8 @@ final class ExtendedServices {
     private Setting services(Setting other) {
         Path path = SourceFiles.file(other);
         Project here = other.project();
-        Project there = here.in(Objects.requireNonNull(path.getParent()), here.variables());
-        return reading.read(path, sources.named(path), there).stream()
+        Project extended = here.in(Objects.requireNonNull(path.getParent()), here.variables());
+        return reading.read(path, sources.named(path), extended).stream()
                 .reduce(Setting::withFile)
                 .orElseThrow()
                 .need("services");

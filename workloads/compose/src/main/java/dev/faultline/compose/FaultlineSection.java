@@ -182,7 +182,9 @@ record FaultlineSection(
         }
         ClientKind restarted =
                 section.get("client-restart", when -> restarting(kind, when)).orElse(kind);
-        return section.get("workloads").map(known -> knowing(restarted, known)).orElse(restarted);
+        return section.get("workloads")
+                .map(known -> restricted(restarted, known))
+                .orElse(restarted);
     }
 
     private static ClientKind restarting(ClientKind kind, Setting when) {
@@ -206,7 +208,7 @@ record FaultlineSection(
         return variables;
     }
 
-    private static ClientKind knowing(ClientKind kind, Setting known) {
+    private static ClientKind restricted(ClientKind kind, Setting known) {
         try {
             return kind.knowing(Set.copyOf(known.texts()));
         } catch (IllegalArgumentException e) {
@@ -227,12 +229,12 @@ record FaultlineSection(
                                                 .getMessage())
                                         .substring(2));
             }
-            options.put(given.name(), preset(option, given));
+            options.put(given.name(), withDefault(option, given));
         }
         return List.copyOf(options.values());
     }
 
-    private static Option preset(Option option, Setting given) {
+    private static Option withDefault(Option option, Setting given) {
         if (option.allowed().isEmpty()) {
             long number = given.number(option.least(), Long.MAX_VALUE);
             return Option.number(option.name(), option.meaning(), number, option.least());

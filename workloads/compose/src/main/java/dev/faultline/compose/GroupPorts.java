@@ -40,7 +40,7 @@ final class GroupPorts {
     Map<String, Ports> read(Optional<Integer> probed) {
         Map<String, Optional<Integer>> clients = new LinkedHashMap<>();
         services.forEach(service -> clients.put(service.name(), clientPort(service)));
-        boolean alike = Set.copyOf(clients.values()).size() == 1;
+        boolean uniform = Set.copyOf(clients.values()).size() == 1;
         Map<String, Ports> ports = new LinkedHashMap<>();
         for (Service service : services) {
             Optional<Integer> port = clients.getOrDefault(service.name(), Optional.empty());
@@ -48,7 +48,7 @@ final class GroupPorts {
                     Stream.concat(port.stream(), probed.stream()).distinct().toList();
             List<Integer> peer = given("peer-ports", service)
                     .map(all -> all.each().stream().map(GroupPorts::number).toList())
-                    .orElseGet(() -> exposed(alike ? services : List.of(service)).stream()
+                    .orElseGet(() -> exposed(uniform ? services : List.of(service)).stream()
                             .filter(other -> !client.contains(other))
                             .toList());
             ports.put(service.name(), new Ports(client, peer));

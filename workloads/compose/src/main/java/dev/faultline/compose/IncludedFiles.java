@@ -98,9 +98,9 @@ final class IncludedFiles {
             }
             known.putAll(EnvFile.read(path, file.text(), include.project()::variable, known));
         }
-        Path usual = folder.resolve(".env");
-        if (named.isEmpty() && Files.isRegularFile(usual)) {
-            known.putAll(EnvFile.read(usual, usual.toString(), include.project()::variable));
+        Path dotEnv = folder.resolve(".env");
+        if (named.isEmpty() && Files.isRegularFile(dotEnv)) {
+            known.putAll(EnvFile.read(dotEnv, dotEnv.toString(), include.project()::variable));
         }
         known.putAll(around);
         return known;

@@ -125,7 +125,7 @@ final class LeaderProbe implements LeaderFinder {
     @Override
     public Optional<Node> leader(Cluster cluster, List<Node> nodes) throws IOException {
         Duration limit = timeout.orElseGet(() -> derived.next(healthTimeout(cluster, nodes)));
-        List<Answer> answers = cluster.map(nodes, node -> ask(node, cluster, limit));
+        List<Answer> answers = cluster.map(nodes, node -> query(node, cluster, limit));
         List<Node> leaders = nodes.stream()
                 .filter(node -> answers.get(nodes.indexOf(node)).leads())
                 .toList();
@@ -151,7 +151,7 @@ final class LeaderProbe implements LeaderFinder {
                 .orElse(Duration.ZERO);
     }
 
-    private Answer ask(Node node, Cluster cluster, Duration limit) {
+    private Answer query(Node node, Cluster cluster, Duration limit) {
         if (command.isEmpty() && url.isEmpty()) {
             String[] label = holds.split("=", -1);
             boolean leads = label[1].equals(

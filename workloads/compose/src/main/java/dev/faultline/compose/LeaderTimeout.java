@@ -10,7 +10,7 @@ import java.util.List;
  * probe's usual time is known.
  */
 final class LeaderTimeout {
-    private static final Duration LEAST = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
     private static final Duration GENEROUS = Duration.ofSeconds(30);
     private static final int MARGIN = 3;
 
@@ -19,9 +19,9 @@ final class LeaderTimeout {
 
     /** @param healthTimeout that of the nodes' health check; zero if they have none */
     Duration next(Duration healthTimeout) {
-        Duration most = Collections.max(List.of(GENEROUS, healthTimeout));
-        Duration usual = learned;
-        return usual.isZero() ? most : Collections.min(List.of(usual, most));
+        Duration max = Collections.max(List.of(GENEROUS, healthTimeout));
+        Duration typical = learned;
+        return typical.isZero() ? max : Collections.min(List.of(typical, max));
     }
 
     /**
@@ -33,8 +33,8 @@ final class LeaderTimeout {
         if (answerTimes.isEmpty()) {
             learned = Duration.ZERO;
         } else if (foundLeader) {
-            learned =
-                    Collections.max(List.of(LEAST, Collections.max(answerTimes).multipliedBy(MARGIN)));
+            learned = Collections.max(
+                    List.of(TIMEOUT_MIN, Collections.max(answerTimes).multipliedBy(MARGIN)));
         }
     }
 }

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * @param start the directory of the file that the command names, where the user would run {@code docker compose}
  */
 record SourceFiles(String word, List<Path> paths, List<String> names, Path start) {
-    static final List<String> USUAL =
+    static final List<String> DEFAULT_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
-    private static final List<String> OVER_USUAL = List.of(
+    private static final List<String> OVERRIDE_NAMES = List.of(
             "compose.override.yml",
             "compose.override.yaml",
             "docker-compose.override.yml",
@@ -62,8 +62,8 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
                 names.add(besideFirst(paths, names));
             }
             word = String.join(",", names);
-        } else if (USUAL.contains(String.valueOf(path.getFileName()))) {
-            OVER_USUAL.stream()
+        } else if (DEFAULT_NAMES.contains(String.valueOf(path.getFileName()))) {
+            OVERRIDE_NAMES.stream()
                     .map(path::resolveSibling)
                     .filter(Files::isRegularFile)
                     .findFirst()
@@ -129,16 +129,16 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
      * The last value of a top-level setting, read before the services are; empty if it is absent or cannot be
      * interpolated.
      */
-    String said(String setting, UnaryOperator<String> variables) {
-        String said = "";
+    String value(String setting, UnaryOperator<String> variables) {
+        String value = "";
         for (int at = 0; at < paths.size(); at++) {
             Setting file = YamlFile.parse(WrittenText.of(paths.get(at), names.get(at)), names.get(at), text -> text);
             if (file.hasEntries()) {
-                said = file.get(setting, Setting::text).orElse(said);
+                value = file.get(setting, Setting::text).orElse(value);
             }
         }
         try {
-            return variables.apply(said);
+            return variables.apply(value);
         } catch (IllegalArgumentException e) {
             return ""; // the full read reports this error with its line
         }

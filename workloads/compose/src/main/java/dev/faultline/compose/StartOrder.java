@@ -107,7 +107,9 @@ final class StartOrder implements Before {
     }
 
     private void startIndependent(Cluster cluster) {
-        file.services().values().stream().filter(this::isIndependent).forEach(service -> startBeside(service, cluster));
+        file.services().values().stream()
+                .filter(this::isIndependent)
+                .forEach(service -> startAuxiliary(service, cluster));
     }
 
     private void awaitNeeds(Node node, Cluster cluster) {
@@ -124,7 +126,7 @@ final class StartOrder implements Before {
                     && !started(cluster).containsKey(service.name())
                     && dependsOnNodes(service)
                     && isDue(service, cluster)) {
-                startBeside(service, cluster);
+                startAuxiliary(service, cluster);
             }
         }
     }
@@ -158,7 +160,7 @@ final class StartOrder implements Before {
         Guests guests = Guests.of(cluster);
         return start != null
                 && start.isDone()
-                && beside(needed).stream()
+                && auxiliaries(needed).stream()
                         .allMatch(container -> guests.neighbours().contains(container.name())
                                 && switch (need.condition()) {
                                     case Dependency.HEALTHY ->
@@ -173,7 +175,7 @@ final class StartOrder implements Before {
     void startRest(Cluster cluster) {
         file.services().values().stream()
                 .filter(service -> !isNode(service))
-                .forEach(service -> startBeside(service, cluster));
+                .forEach(service -> startAuxiliary(service, cluster));
     }
 
     void reset(Cluster cluster) {
@@ -211,14 +213,14 @@ final class StartOrder implements Before {
     }
 
     /** The first caller starts the service, and the others wait for it. */
-    private void startBeside(Service service, Cluster cluster) {
+    private void startAuxiliary(Service service, Cluster cluster) {
         FutureTask<Boolean> task = started(cluster)
                 .computeIfAbsent(
                         service.name(),
                         name -> new FutureTask<>(() -> {
                             service.needs().forEach(need -> satisfy(service, need, cluster));
                             Guests guests = Guests.of(cluster);
-                            beside(service).stream() // some may have outlived a reset
+                            auxiliaries(service).stream() // some may have outlived a reset
                                     .filter(container -> !guests.neighbours().contains(container.name()))
                                     .forEach(guests::start);
                             return true;
@@ -239,7 +241,7 @@ final class StartOrder implements Before {
     }
 
     /** The containers of an auxiliary service. */
-    private List<AuxiliaryContainer> beside(Service service) {
+    private List<AuxiliaryContainer> auxiliaries(Service service) {
         return IntStream.rangeClosed(1, service.replicas())
                 .mapToObj(replica ->
                         new AuxiliaryContainer(service, file.project().name(), replica, certificates))
@@ -249,7 +251,7 @@ final class StartOrder implements Before {
     private void satisfy(Service service, Dependency need, Cluster cluster) {
         Service needed = service(need);
         if (!isNode(needed)) {
-            startBeside(needed, cluster);
+            startAuxiliary(needed, cluster);
         }
         switch (need.condition()) {
             case Dependency.HEALTHY -> awaitHealth(service, needed, cluster);
@@ -262,7 +264,7 @@ final class StartOrder implements Before {
         String waiter = service.name() + " waits for " + needed.name();
         Guests guests = Guests.of(cluster);
         if (!isNode(needed)) {
-            beside(needed).forEach(container -> conditions.awaitHealth(waiter, container, guests));
+            auxiliaries(needed).forEach(container -> conditions.awaitHealth(waiter, container, guests));
             return;
         }
         for (Node node : cluster.nodes()) {
@@ -275,6 +277,6 @@ final class StartOrder implements Before {
     }
 
     void awaitEnd(Service service, Cluster cluster) {
-        beside(service).forEach(container -> conditions.awaitSuccess(container, Guests.of(cluster)));
+        auxiliaries(service).forEach(container -> conditions.awaitSuccess(container, Guests.of(cluster)));
     }
 }

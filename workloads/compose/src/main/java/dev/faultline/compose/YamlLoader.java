@@ -47,8 +47,8 @@ final class YamlLoader {
     }
 
     /** The source line that an error message refers to; empty if it names none. */
-    String line(String complaint) {
-        Matcher place = PLACE.matcher(complaint);
+    String line(String message) {
+        Matcher place = PLACE.matcher(message);
         Path file = place.matches() ? files.get(place.group(1)) : null;
         return file == null
                 ? ""

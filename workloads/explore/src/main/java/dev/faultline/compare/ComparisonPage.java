@@ -38,7 +38,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                 : verdicts.equals(Set.of(VerdictKind.VALID)) ? VerdictKind.VALID : VerdictKind.UNKNOWN;
         String title = systems.stream().map(ComparedSystem::name).collect(Collectors.joining(", ", "Compared: ", ""));
         return PlainPage.draw(title, worst.word(), "Faultline " + test.version(), html -> {
-            html.leaf("p", asked(test), "class", "totals");
+            html.leaf("p", describe(test), "class", "totals");
             Command.show(html.open("p", "class", "next q"), command);
             html.close();
             together(html);
@@ -48,7 +48,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         });
     }
 
-    private String asked(Test test) {
+    private String describe(Test test) {
         long first = test.seed().value();
         int seeds = systems.get(0).planned();
         return "Workload " + test.workload().name() + " for "
@@ -69,7 +69,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                                 .text(system.howOften(count))
                                 .close()));
         for (Measure measure : Measure.rowsFor(systems)) {
-            row(html, measure.title, system -> figure(html, measure.of(system.runs())));
+            row(html, measure.title, system -> value(html, measure.of(system.runs())));
         }
         html.close().close();
         for (ComparedSystem system : systems) {
@@ -97,7 +97,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         columns(html, "By kind of fault");
         for (String kind : kinds) {
             for (Measure measure : OF_KINDS) {
-                row(html, kind + ": " + measure.title, system -> figure(html, measure.of(system.under(kind))));
+                row(html, kind + ": " + measure.title, system -> value(html, measure.of(system.under(kind))));
             }
         }
         html.close().close().close();
@@ -129,7 +129,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                 .leaf("small", Shown.cut(faults, FAULTS_CHARS))
                 .close();
         for (Measure measure : OF_RUNS) {
-            figure(html.open("td", "class", "n", "data-l", measure.title), measure.of(List.of(run)));
+            value(html.open("td", "class", "n", "data-l", measure.title), measure.of(List.of(run)));
             html.close();
         }
         html.close();
@@ -184,7 +184,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         html.close();
     }
 
-    private static void figure(Html html, Measure.Cell cell) {
+    private static void value(Html html, Measure.Cell cell) {
         html.text(cell.figure());
         cell.lines().forEach(line -> html.leaf("small", line));
     }

@@ -12,12 +12,12 @@ final class Differences {
 
     /** Returns one sentence for each difference. */
     static List<String> of(List<ComparedSystem> systems) {
-        List<String> told = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         if (differ(systems, system -> system.provider().equals(SimulationSource.NAME))) {
-            told.add("Simulated runs use virtual time, so their times cannot be compared with those of real nodes.");
+            lines.add("Simulated runs use virtual time, so their times cannot be compared with those of real nodes.");
         }
         if (differ(systems, system -> system.test().shape().nodes())) {
-            told.add("The clusters differ in size, so the same seed injects faults on different nodes.");
+            lines.add("The clusters differ in size, so the same seed injects faults on different nodes.");
         }
         if (differ(
                 systems,
@@ -25,29 +25,29 @@ final class Differences {
                         system.test().shape().clients(),
                         system.test().shape().pacing(),
                         system.test().opTimeout()))) {
-            told.add("The systems were tested with different client counts, request rates or timeouts.");
+            lines.add("The systems were tested with different client counts, request rates or timeouts.");
         }
         if (differ(systems, system -> system.test().slowAfter())) {
-            told.add("The systems differ in how long an operation may take before it counts as down (--slow-after).");
+            lines.add("The systems differ in how long an operation may take before it counts as down (--slow-after).");
         }
         systems.forEach(system -> system.runs().stream()
                 .flatMap(run -> Stream.ofNullable(run.metrics().rate()))
                 .flatMap(rate -> Stream.ofNullable(rate.warning()))
                 .findFirst()
-                .ifPresent(warning -> told.add(system.name() + ": " + warning)));
+                .ifPresent(warning -> lines.add(system.name() + ": " + warning)));
         List<ComparedSystem> measured = systems.stream()
                 .filter(system -> !system.measuredSeeds().isEmpty())
                 .toList();
         if (differ(measured, ComparedSystem::measuredSeeds)) {
-            told.add("Not every system was measured with every seed.");
+            lines.add("Not every system was measured with every seed.");
         } else if (differ(measured, Differences::faults)) {
-            told.add("The same seeds produced different faults: they differ in"
+            lines.add("The same seeds produced different faults: they differ in"
                     + " number, in shape or in how many nodes they affect.");
         }
         if (differ(systems, ComparedSystem::claim)) {
-            systems.forEach(system -> told.add("What VALID means for " + system.name() + ": " + system.claim() + "."));
+            systems.forEach(system -> lines.add("What VALID means for " + system.name() + ": " + system.claim() + "."));
         }
-        return told;
+        return lines;
     }
 
     /** Omits the names of nodes, because each system chooses its own leader. */

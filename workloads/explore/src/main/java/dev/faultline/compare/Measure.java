@@ -146,14 +146,14 @@ enum Measure {
         return ofSome(Figures.ratio(wrong, reads) + " reads", counted.size(), runs);
     }
 
-    private static Cell ofSome(String figure, int counted, int runs) {
+    private static Cell ofSome(String value, int counted, int runs) {
         String detail = counted < runs ? "only " + Figures.ratio(counted, runs) + " runs count" : "";
-        return counted == 0 ? NOT_MEASURED : new Cell(figure, detail);
+        return counted == 0 ? NOT_MEASURED : new Cell(value, detail);
     }
 
-    private static List<Sample> ascending(List<ComparedRun> runs, Function<RunFigures, Measured> figure) {
+    private static List<Sample> ascending(List<ComparedRun> runs, Function<RunFigures, Measured> metric) {
         return runs.stream()
-                .flatMap(run -> figure.apply(run.figures()).samples().stream())
+                .flatMap(run -> metric.apply(run.figures()).samples().stream())
                 .sorted(Comparator.comparingDouble(Sample::value))
                 .toList();
     }

@@ -25,7 +25,7 @@ final class Balancing {
     static final int READS_PER_SECOND = 200;
 
     private static final long SECOND = 1_000_000_000L;
-    private static final long TO_SETTLE_NANOS = 3 * SECOND;
+    private static final long SETTLE_NANOS = 3 * SECOND;
 
     /** Each node has a turn, and fails for the first half of it. */
     private static final long TURN_NANOS = 10 * SECOND;
@@ -48,7 +48,7 @@ final class Balancing {
 
     private final EventQueue agenda = new EventQueue();
     private final World world;
-    private final SortedMap<Integer, String> founders = new TreeMap<>();
+    private final SortedMap<Integer, String> initialMembers = new TreeMap<>();
     private final SortedMap<String, Long> servedBy = new TreeMap<>();
     private final List<Double> seconds = new ArrayList<>();
     private final List<Double> failoverSeconds = new ArrayList<>();
@@ -56,10 +56,10 @@ final class Balancing {
     private Balancing(long seed, int nodes) {
         world = new World(agenda, Dice.source(seed), WorldOptions.calm());
         for (int node = 1; node <= nodes; node++) {
-            founders.put(node, "n" + node + ":7000");
+            initialMembers.put(node, "n" + node + ":7000");
             servedBy.put("n" + node, 0L);
         }
-        founders.keySet().forEach(this::boot);
+        initialMembers.keySet().forEach(this::boot);
     }
 
     /** With the same seed, every strategy gets the same reads at the same times. */
@@ -71,12 +71,12 @@ final class Balancing {
     }
 
     private void boot(int node) {
-        world.boot(node, () -> new LeaderlessFactory().create(node, founders, Map.of("registers", "quorum")));
+        world.boot(node, () -> new LeaderlessFactory().create(node, initialMembers, Map.of("registers", "quorum")));
     }
 
     private void planFaults(Scenario scenario) {
-        for (int node : founders.keySet()) {
-            long from = TO_SETTLE_NANOS + (node - 1) * TURN_NANOS;
+        for (int node : initialMembers.keySet()) {
+            long from = SETTLE_NANOS + (node - 1) * TURN_NANOS;
             if (scenario == Scenario.CRASHES) {
                 agenda.at(from, () -> world.crash(node));
                 agenda.at(from + TURN_NANOS / 2, () -> boot(node));
@@ -91,13 +91,13 @@ final class Balancing {
     private void read(long seed, Scenario scenario, Balance balance) {
         RandomGenerator dice = Dice.source(seed).apply("reads");
         Balance.Chooser chooser = new Balance.Chooser(balance, Dice.source(seed).apply("choices"));
-        BalancingClient client = new BalancingClient(world, agenda, founders.size(), chooser, this::count);
-        long end = TO_SETTLE_NANOS + founders.size() * TURN_NANOS;
-        for (long at = TO_SETTLE_NANOS; at < end; at += (long) (dice.nextExponential() * SECOND / READS_PER_SECOND)) {
+        BalancingClient client = new BalancingClient(world, agenda, initialMembers.size(), chooser, this::count);
+        long end = SETTLE_NANOS + initialMembers.size() * TURN_NANOS;
+        for (long at = SETTLE_NANOS; at < end; at += (long) (dice.nextExponential() * SECOND / READS_PER_SECOND)) {
             long key = scenario == Scenario.HOT_KEY && dice.nextBoolean() ? 0 : dice.nextInt(KEYS);
             agenda.at(at, () -> client.read(key));
         }
-        agenda.runUntil(end + TO_SETTLE_NANOS);
+        agenda.runUntil(end + SETTLE_NANOS);
     }
 
     private void count(BalancingClient.Served read) {

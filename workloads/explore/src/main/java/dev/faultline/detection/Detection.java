@@ -35,14 +35,14 @@ final class Detection implements Observer {
         dice = Dice.source(seed).apply("crashes");
     }
 
-    static Detected measure(long seed, int nodes, int minutes, Trouble trouble, Setting setting) {
+    static Detected measure(long seed, int nodes, int minutes, Trouble disturbance, Setting setting) {
         Detection detection = new Detection(seed, nodes, setting);
-        trouble.begin(detection.cluster, seed);
+        disturbance.begin(detection.cluster, seed);
         long end = minutes * 60_000_000_000L;
         while (detection.cluster.agenda.nanos() < end) {
             detection.crashOne();
         }
-        return detection.result(minutes, trouble, setting);
+        return detection.result(minutes, disturbance, setting);
     }
 
     private void crashOne() {
@@ -81,11 +81,11 @@ final class Detection implements Observer {
         }
     }
 
-    private Detected result(int minutes, Trouble trouble, Setting setting) {
+    private Detected result(int minutes, Trouble disturbance, Setting setting) {
         Distribution distribution = new Distribution(times);
         int missed = (int) times.stream().filter(time -> time.isInfinite()).count();
         return new Detected(
-                trouble.title,
+                disturbance.title,
                 setting.family(),
                 setting.words(),
                 setting.value(),

@@ -64,13 +64,13 @@ public final class DetectionPage {
                 "div",
                 "style",
                 "display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,440px),1fr));gap:20px");
-        for (Trouble trouble : Trouble.values()) {
+        for (Trouble disturbance : Trouble.values()) {
             List<Detected> points = record.detected().stream()
-                    .filter(each -> each.trouble().equals(trouble.title))
+                    .filter(each -> each.trouble().equals(disturbance.title))
                     .toList();
             html.open("div")
-                    .leaf("h3", capital(trouble.title))
-                    .leaf("p", capital(trouble.explained) + ".", "class", "q small");
+                    .leaf("h3", capital(disturbance.title))
+                    .leaf("p", capital(disturbance.explained) + ".", "class", "q small");
             TradeOff.draw(html, points);
             html.close();
         }
@@ -114,7 +114,7 @@ public final class DetectionPage {
     }
 
     private static void histogram(Html html, List<Integer> counts) {
-        int most = Math.max(1, Collections.max(counts));
+        int max = Math.max(1, Collections.max(counts));
         html.open(
                 "svg",
                 "viewBox",
@@ -126,7 +126,7 @@ public final class DetectionPage {
                 "style",
                 "max-width:560px");
         for (int i = 0; i < counts.size(); i++) {
-            int height = BAR_PIXELS * counts.get(i) / most;
+            int height = BAR_PIXELS * counts.get(i) / max;
             int left = 8 + i * 27;
             html.empty(
                     "rect",

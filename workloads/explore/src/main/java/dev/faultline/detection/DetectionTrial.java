@@ -46,9 +46,9 @@ public final class DetectionTrial {
     public DetectionRecord run() {
         long began = clock.nanos();
         List<Supplier<Detected>> settings = new ArrayList<>();
-        for (Trouble trouble : Trouble.values()) {
+        for (Trouble disturbance : Trouble.values()) {
             for (Setting setting : Setting.all()) {
-                settings.add(() -> Detection.measure(seed, NODES, minutes, trouble, setting));
+                settings.add(() -> Detection.measure(seed, NODES, minutes, disturbance, setting));
             }
         }
         List<Detected> detected = all(settings);

@@ -21,7 +21,7 @@ final class GossipingCluster {
     final World world;
     final int nodes;
     private final GossipOptions options;
-    private final SortedMap<Integer, String> founders = new TreeMap<>();
+    private final SortedMap<Integer, String> initialMembers = new TreeMap<>();
     private final SortedMap<Integer, Gossip> running = new TreeMap<>();
 
     GossipingCluster(long seed, int nodes, Map<String, String> options) {
@@ -29,9 +29,9 @@ final class GossipingCluster {
         this.options = GossipOptions.of(Settings.of(options, GossipOptions.NAMES));
         world = new World(agenda, Dice.source(seed), WorldOptions.calm());
         for (int node = 1; node <= nodes; node++) {
-            founders.put(node, "n" + node + ":7000");
+            initialMembers.put(node, "n" + node + ":7000");
         }
-        founders.keySet().forEach(this::boot);
+        initialMembers.keySet().forEach(this::boot);
     }
 
     void boot(int node) {
@@ -39,7 +39,7 @@ final class GossipingCluster {
     }
 
     private PartProgram.Assembly program(Env env) {
-        GossipingNode node = new GossipingNode(env, options, founders, Set.of());
+        GossipingNode node = new GossipingNode(env, options, initialMembers, Set.of());
         running.put(env.self(), node.gossip());
         return node;
     }
@@ -59,12 +59,12 @@ final class GossipingCluster {
 
     /** How many nodes run. */
     int up() {
-        return (int) founders.keySet().stream().filter(world::runs).count();
+        return (int) initialMembers.keySet().stream().filter(world::runs).count();
     }
 
     /** Whether every other running node considers this one up. */
     boolean trusted(int node) {
-        return founders.keySet().stream()
+        return initialMembers.keySet().stream()
                 .filter(other -> other != node && world.runs(other))
                 .allMatch(other -> gossip(other).up(node));
     }

@@ -21,7 +21,7 @@ final class Reliability implements Observer {
 
     private static final double REPAIR_SECONDS = 3;
     /** After this time the repair starts anyway, because too few nodes may be left to confirm the failure. */
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private static final double AGAIN_SECONDS = 2;
     private static final long SAMPLE_NANOS = SECOND / 10;
@@ -34,7 +34,7 @@ final class Reliability implements Observer {
     private final long[] failedAt;
     private final long[] foundAt;
     private final long[] repairedAt;
-    private final List<Double> lives = new ArrayList<>();
+    private final List<Double> lifetimes = new ArrayList<>();
     private final List<Double> detections = new ArrayList<>();
     private final List<Double> repairs = new ArrayList<>();
     private final List<Double> returns = new ArrayList<>();
@@ -85,7 +85,7 @@ final class Reliability implements Observer {
         if (!cluster.world.runs(node)) {
             return;
         }
-        lives.add((cluster.agenda.nanos() - startedAt[node]) / (double) SECOND);
+        lifetimes.add((cluster.agenda.nanos() - startedAt[node]) / (double) SECOND);
         failedAt[node] = cluster.agenda.nanos();
         foundAt[node] = 0;
         cluster.world.crash(node);
@@ -93,15 +93,15 @@ final class Reliability implements Observer {
             // The node is still suspected from its previous failure.
             found(node);
         }
-        cluster.after(PATIENCE_SECONDS * SECOND, () -> {
-            if (cluster.agenda.nanos() - failedAt[node] == PATIENCE_SECONDS * SECOND) {
+        cluster.after(TIMEOUT_SECONDS * SECOND, () -> {
+            if (cluster.agenda.nanos() - failedAt[node] == TIMEOUT_SECONDS * SECOND) {
                 found(node);
             }
         });
     }
 
     @Override
-    public void told(long nanos, int teller, Env.Event event) {
+    public void told(long nanos, int origin, Env.Event event) {
         if (event.kind().equals("suspects") && !cluster.world.runs(event.subject())) {
             found(event.subject());
         }
@@ -146,12 +146,12 @@ final class Reliability implements Observer {
 
     /** A request goes to a random running node, which forwards it to a random node that it considers up. */
     private boolean answers() {
-        int asked = 1 + dice.nextInt(cluster.nodes);
-        while (!cluster.world.runs(asked)) {
-            asked = 1 + dice.nextInt(cluster.nodes);
+        int via = 1 + dice.nextInt(cluster.nodes);
+        while (!cluster.world.runs(via)) {
+            via = 1 + dice.nextInt(cluster.nodes);
         }
         int sent = 1 + dice.nextInt(cluster.nodes);
-        while (!cluster.gossip(asked).up(sent)) {
+        while (!cluster.gossip(via).up(sent)) {
             sent = 1 + dice.nextInt(cluster.nodes);
         }
         return cluster.world.runs(sent);
@@ -178,14 +178,14 @@ final class Reliability implements Observer {
     }
 
     List<Formula> formulas() {
-        double meanLife = new Distribution(lives).mean();
+        double meanLife = new Distribution(lifetimes).mean();
         double up = (double) nodesUp / samples / cluster.nodes;
         double majority = (double) majorities / samples;
         List<Formula> formulas = new ArrayList<>();
         for (int seconds : new int[] {10, 30, 60}) {
             double p = 1 / meanLife;
             double survived =
-                    (double) lives.stream().filter(life -> life > seconds).count() / lives.size();
+                    (double) lifetimes.stream().filter(life -> life > seconds).count() / lifetimes.size();
             formulas.add(formula(
                     "(1-p)^t: a node runs for " + seconds + " s without a failure",
                     Math.pow(1 - p, seconds),
@@ -200,16 +200,16 @@ final class Reliability implements Observer {
         return formulas;
     }
 
-    private Formula formula(String name, double says, double measured) {
-        return new Formula(name, failures.title, says, measured, holds(says, measured));
+    private Formula formula(String name, double predicted, double measured) {
+        return new Formula(name, failures.title, predicted, measured, holds(predicted, measured));
     }
 
     /**
      * The tolerance is a quarter of the rarer outcome's probability, because 0.99 instead of 0.999 is off by a factor
      * of ten.
      */
-    static boolean holds(double says, double measured) {
-        return Math.abs(says - measured) <= 0.25 * Math.min(measured, 1 - measured);
+    static boolean holds(double predicted, double measured) {
+        return Math.abs(predicted - measured) <= 0.25 * Math.min(measured, 1 - measured);
     }
 
     /** The probability that more than half of n nodes run, if each runs independently with probability a. */

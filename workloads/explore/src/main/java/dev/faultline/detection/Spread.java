@@ -12,7 +12,7 @@ final class Spread implements Observer {
     private static final long MILLI = 1_000_000;
     private static final int ROUND_MILLIS = 200;
     private static final int STEP_MILLIS = 20;
-    private static final int TELLERS = 4;
+    private static final int ORIGINS = 4;
 
     private final GossipingCluster cluster;
     private long messages;
@@ -35,14 +35,14 @@ final class Spread implements Observer {
         spread.run(10 * ROUND_MILLIS);
         long steps = 0;
         long messages = 0;
-        for (int i = 0; i < TELLERS; i++) {
-            int teller = 1 + i * nodes / TELLERS;
-            long news = spread.cluster.gossip(teller).heartbeat(teller) + 1;
-            while (spread.cluster.gossip(teller).heartbeat(teller) < news) {
+        for (int i = 0; i < ORIGINS; i++) {
+            int origin = 1 + i * nodes / ORIGINS;
+            long next = spread.cluster.gossip(origin).heartbeat(origin) + 1;
+            while (spread.cluster.gossip(origin).heartbeat(origin) < next) {
                 spread.run(STEP_MILLIS);
             }
             long before = spread.messages;
-            while (!spread.known(teller, news)) {
+            while (!spread.known(origin, next)) {
                 spread.run(STEP_MILLIS);
                 steps++;
             }
@@ -52,8 +52,8 @@ final class Spread implements Observer {
                 overlay,
                 gossip,
                 nodes,
-                (double) steps * STEP_MILLIS / ROUND_MILLIS / TELLERS,
-                (double) messages / TELLERS);
+                (double) steps * STEP_MILLIS / ROUND_MILLIS / ORIGINS,
+                (double) messages / ORIGINS);
     }
 
     /** Pairs of overlay and gossip mode: each mode on the full overlay, then each overlay with push-pull. */
@@ -68,9 +68,9 @@ final class Spread implements Observer {
         return kinds;
     }
 
-    private boolean known(int teller, long news) {
+    private boolean known(int origin, long next) {
         return IntStream.rangeClosed(1, cluster.nodes)
-                .allMatch(node -> cluster.gossip(node).heartbeat(teller) >= news);
+                .allMatch(node -> cluster.gossip(node).heartbeat(origin) >= next);
     }
 
     private void run(long millis) {

@@ -32,7 +32,7 @@ final class TradeOff {
     private static final int HEIGHT = 284;
     private static final double SECONDS_MAX = 5;
     /** The bottom of the logarithmic axis, where a rate of zero is plotted too. */
-    private static final double LEAST = 0.1;
+    private static final double AXIS_MIN = 0.1;
 
     private static final double DECADES = 5;
 
@@ -48,7 +48,7 @@ final class TradeOff {
                 "aria-label",
                 "false suspicions by detection time");
         for (int decade = 0; decade <= DECADES; decade++) {
-            double value = LEAST * Math.pow(10, decade);
+            double value = AXIS_MIN * Math.pow(10, decade);
             grid(html, "M" + LEFT + " " + y(value) + "H" + RIGHT);
             label(html, LEFT - 6, y(value) + 4, "end", decade == 0 ? "0" : Figures.number(value));
         }
@@ -155,7 +155,7 @@ final class TradeOff {
     }
 
     private static int y(double perHour) {
-        double decades = Math.log10(Math.max(perHour, LEAST) / LEAST);
+        double decades = Math.log10(Math.max(perHour, AXIS_MIN) / AXIS_MIN);
         return (int) Math.round(BOTTOM - Math.min(1, decades / DECADES) * (BOTTOM - TOP));
     }
 }

@@ -34,19 +34,19 @@ public interface Machines extends AutoCloseable {
     /**
      * Runs a map, shuffle and reduce job. The shuffled data does not pass through this machine.
      *
-     * @param sorter maps a part to its data for each group
+     * @param mapper maps a part to its data for each group
      * @param groups the number of groups, which are numbered from 0
-     * @param worker receives {@code order} and all data of one group
-     * @param order the instructions for the worker, which are the same for every group
+     * @param worker receives {@code request} and all data of one group
+     * @param request the instructions for the worker, which are the same for every group
      * @return the results of the groups that are not empty, sorted by group number
      * @throws IllegalStateException with a one-line message if the job fails
      */
     List<byte[]> regroup(
-            Class<? extends Function<byte[], Map<Integer, byte[]>>> sorter,
+            Class<? extends Function<byte[], Map<Integer, byte[]>>> mapper,
             List<byte[]> parts,
             int groups,
             Class<? extends BiFunction<byte[], List<byte[]>, byte[]>> worker,
-            byte[] order)
+            byte[] request)
             throws InterruptedException;
 
     /** Disconnects, which ends all running tasks. */

@@ -137,11 +137,11 @@ public record Night(String began, long budgetSeconds, List<Tested> tests, boolea
 
     /** Whether the test failed in this night with the verdict of a later run, and with each of its symptoms. */
     public boolean knows(Tested test, Ran later) {
-        List<Ran> alike = failures(test)
+        List<Ran> similar = failures(test)
                 .filter(run -> run.verdict().equals(later.verdict()))
                 .toList();
-        return !alike.isEmpty()
-                && alike.stream()
+        return !similar.isEmpty()
+                && similar.stream()
                         .flatMap(run -> run.symptoms().stream())
                         .toList()
                         .containsAll(later.symptoms());

@@ -46,7 +46,7 @@ public final class SimulatedPart {
             return runs.stream().filter(run -> !run.asExpected()).count();
         }
 
-        private boolean goesOn() {
+        private boolean continues() {
             return runs.size() < RUNS_MAX && failures() < FAILURES_MAX;
         }
     }
@@ -65,7 +65,7 @@ public final class SimulatedPart {
             Line line = waiting.remove();
             try {
                 turn(line);
-                if (line.goesOn()) {
+                if (line.continues()) {
                     waiting.add(line);
                 }
             } catch (RuntimeException e) {
@@ -98,7 +98,7 @@ public final class SimulatedPart {
                 outcome -> {
                     Ran ran = ran(outcome, expected);
                     line.runs().add(ran);
-                    if (over.getAsBoolean() || (!ran.asExpected() && !line.goesOn())) {
+                    if (over.getAsBoolean() || (!ran.asExpected() && !line.continues())) {
                         sweep.stop();
                     }
                 });

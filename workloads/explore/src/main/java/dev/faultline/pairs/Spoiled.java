@@ -52,8 +52,8 @@ public final class Spoiled {
     private static List<String> causes(VerdictRecord verdict) {
         List<String> causes = new ArrayList<>();
         for (VerdictRecord.Found found : verdict.findings()) {
-            if (found.details().get("causes") instanceof List<?> told) {
-                told.forEach(cause -> causes.add(String.valueOf(cause)));
+            if (found.details().get("causes") instanceof List<?> listed) {
+                listed.forEach(cause -> causes.add(String.valueOf(cause)));
             } else if (found.kind() != VerdictKind.VALID) {
                 causes.add("");
             }

@@ -71,7 +71,7 @@ final class Bursts {
     /** Two nodes fail in turns, so that each returns to the other's unfinished work. */
     private void inTurns(FaultKind kind, double pace) {
         List<String> away = some(Target.ONE);
-        List<String> back = beside(away, Target.ONE);
+        List<String> back = excluding(away, Target.ONE);
         for (int turn = 0; turn < TURNS; turn++) {
             add(kind, turn % 2 == 0 ? away : back, pace * Space.between(1, 4, dice));
         }
@@ -79,14 +79,14 @@ final class Bursts {
 
     /** A majority fails until the others notice. Right after the heal, the majority, the others or both may fail. */
     private void relapse(FaultKind kind, double pace) {
-        List<String> most = some(Target.MAJORITY);
-        add(kind, most, pace * Space.between(1.1, 1.6, dice));
+        List<String> majority = some(Target.MAJORITY);
+        add(kind, majority, pace * Space.between(1.1, 1.6, dice));
         if (dice.below(4) > 0) {
-            add(kind, beside(most, Target.MINORITY), 0);
+            add(kind, excluding(majority, Target.MINORITY), 0);
         }
         nowMillis += reactions.toHeal(dice) * dice.nextDouble();
         if (dice.below(4) > 0) {
-            add(kind, most, pace * Space.between(0.1, 0.5, dice));
+            add(kind, majority, pace * Space.between(0.1, 0.5, dice));
         }
         nowMillis += reactions.toHeal(dice);
     }
@@ -113,7 +113,7 @@ final class Bursts {
         for (int lane = 1; lane < space.overlap(); lane++) {
             nowMillis = from + (back - from) * dice.nextDouble();
             for (int turn = 0; turn < TURNS && nowMillis < back; turn++) {
-                add(kind(), beside(away, dice.oneOf(space.targets())), pace * Space.between(0.1, 4, dice));
+                add(kind(), excluding(away, dice.oneOf(space.targets())), pace * Space.between(0.1, 4, dice));
                 nowMillis += reactions.toHeal(dice) * dice.nextDouble();
             }
         }
@@ -127,14 +127,14 @@ final class Bursts {
     }
 
     private List<String> some(Target wanted) {
-        return beside(List.of(), wanted);
+        return excluding(List.of(), wanted);
     }
 
-    /** Chooses random nodes, and avoids {@code those} if there are enough others. */
-    private List<String> beside(List<String> those, Target wanted) {
+    /** Chooses random nodes, and avoids {@code excluded} if there are enough others. */
+    private List<String> excluding(List<String> excluded, Target wanted) {
         List<String> nodes = new ArrayList<>(dice.shuffled(space.nodes()));
-        nodes.removeAll(those);
-        nodes.addAll(those);
+        nodes.removeAll(excluded);
+        nodes.addAll(excluded);
         return nodes.subList(0, space.size(wanted));
     }
 

@@ -45,11 +45,11 @@ final class Corpus {
     void keep(Entry entry) {
         entries.add(entry);
         if (entries.size() > ENTRIES_MAX) {
-            int least = 0;
+            int min = 0;
             for (int i = 1; i < entries.size(); i++) {
-                least = weight(entries.get(i)) < weight(entries.get(least)) ? i : least;
+                min = weight(entries.get(i)) < weight(entries.get(min)) ? i : min;
             }
-            entries.remove(least);
+            entries.remove(min);
         }
     }
 

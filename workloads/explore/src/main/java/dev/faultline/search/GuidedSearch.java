@@ -47,7 +47,7 @@ public final class GuidedSearch implements RunWatch {
     /** With fewer runs, every feature looks rare. */
     private static final int RUNS_BEFORE_MUTATIONS = 16;
 
-    private final Test asked;
+    private final Test base;
     private final int runs;
     private final Draft.Tests tests;
     private final int underWay;
@@ -67,17 +67,17 @@ public final class GuidedSearch implements RunWatch {
     private record Result(Draft draft, Reach reach, List<Scheduled> faults, boolean failed) {}
 
     /**
-     * @param asked the user's test, with the first seed
+     * @param base the user's test, with the first seed
      * @param runs the total number of runs
      * @param latencies whether the search may vary the message latency
      * @param oneByOne whether runs never execute concurrently
      */
-    public GuidedSearch(Test asked, int runs, boolean latencies, boolean oneByOne, Draft.Tests tests) {
-        this.asked = asked;
+    public GuidedSearch(Test base, int runs, boolean latencies, boolean oneByOne, Draft.Tests tests) {
+        this.base = base;
         this.runs = runs;
         this.tests = tests;
         this.underWay = oneByOne ? 1 : UNDER_WAY_MAX;
-        this.space = Space.of(asked, latencies);
+        this.space = Space.of(base, latencies);
     }
 
     /** The tests in order. The iterator may block until earlier runs have finished. */
@@ -102,7 +102,7 @@ public final class GuidedSearch implements RunWatch {
     }
 
     private synchronized Test choose() {
-        awaitThoseBefore(Math.max(drafts.size() - underWay, Math.floorDiv(drafts.size() - 1, 2)));
+        awaitEarlier(Math.max(drafts.size() - underWay, Math.floorDiv(drafts.size() - 1, 2)));
         Draft draft = draft(drafts.size());
         Test test;
         try {
@@ -119,7 +119,7 @@ public final class GuidedSearch implements RunWatch {
     }
 
     /** Learns from all runs up to this one, and from none beyond it. */
-    private void awaitThoseBefore(int number) {
+    private void awaitEarlier(int number) {
         while (learned <= number) {
             Result result = over.remove(learned);
             if (result != null) {
@@ -148,7 +148,7 @@ public final class GuidedSearch implements RunWatch {
     }
 
     private Draft draft(int number) {
-        Dice dice = asked.seed().fork("search").fork(number).dice();
+        Dice dice = base.seed().fork("search").fork(number).dice();
         if (number % 2 == 0) {
             return Draft.asAsked(nextPlain());
         }
@@ -164,7 +164,7 @@ public final class GuidedSearch implements RunWatch {
 
     /** The next seed of an unguided sweep. */
     private Seed nextPlain() {
-        return new Seed(asked.seed().value() + plain++);
+        return new Seed(base.seed().value() + plain++);
     }
 
     /** The number of distinct features that the finished runs have reached. */

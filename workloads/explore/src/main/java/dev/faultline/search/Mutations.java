@@ -117,11 +117,11 @@ final class Mutations {
     /** Repeats a fault a random number of times at short intervals. */
     private void repeat(List<Scheduled> faults) {
         Scheduled first = dice.oneOf(faults);
-        Duration apart = first.hold().plus(Space.millis(Space.between(10, 3000, dice)));
+        Duration gap = first.hold().plus(Space.millis(Space.between(10, 3000, dice)));
         int times = 1 + dice.below(4);
         for (int i = 1; i <= times; i++) {
             faults.add(
-                    new Scheduled(first.number(), first.fault(), first.at().plus(apart.multipliedBy(i)), first.hold()));
+                    new Scheduled(first.number(), first.fault(), first.at().plus(gap.multipliedBy(i)), first.hold()));
         }
     }
 

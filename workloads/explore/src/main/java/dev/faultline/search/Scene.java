@@ -87,7 +87,7 @@ final class Scene {
     private void event(Event event) {
         boolean leads = event.leads();
         String who = leaders.contains(event.node()) ? "leader " : "";
-        String whom = hit.contains(event.node()) ? " that is hit" : "";
+        String target = hit.contains(event.node()) ? " that is hit" : "";
         if (leads) {
             leaders.remove(event.node());
             leaders.add(event.node());
@@ -95,7 +95,7 @@ final class Scene {
         } else if (NO_LONGER_LEADS.contains(event.kind()) && leaders.remove(event.node()) && leaders.size() == 1) {
             miss("two led for " + steps((event.nanos() - twoLeadSince) / MILLI) + " ms under " + fault);
         }
-        note(who + event.kind() + whom + " under " + fault + " with leaders " + leaders.size());
+        note(who + event.kind() + target + " under " + fault + " with leaders " + leaders.size());
         String sequence = follow(event.kind(), event.node());
         if (moments.size() < MOMENTS_MAX) {
             moments.add(new Moment(event.nanos() / MILLI, event.node(), leads, hash(sequence)));

@@ -62,8 +62,8 @@ record Space(
                 hit.add(planned.target());
             }
         });
-        int most = Math.max(overlap, test.plan().overlap());
-        return new Space(List.copyOf(named.values()), List.copyOf(hit), nodes, time, latencies, most);
+        int max = Math.max(overlap, test.plan().overlap());
+        return new Space(List.copyOf(named.values()), List.copyOf(hit), nodes, time, latencies, max);
     }
 
     /** {@code disk:lose} and {@code disk:flip} are two kinds with one name. */

@@ -35,14 +35,14 @@ final class LessOverlap {
     }
 
     /** For each overlap of at least twice this length: it is half as long, because the fault that ends it ends sooner. */
-    static List<List<Scheduled>> halved(List<Scheduled> faults, Duration least) {
+    static List<List<Scheduled>> halved(List<Scheduled> faults, Duration min) {
         List<List<Scheduled>> variants = new ArrayList<>();
         for (Pair pair : pairs(faults)) {
             Scheduled later = faults.get(pair.later);
             int index = faults.get(pair.earlier).end().compareTo(later.end()) <= 0 ? pair.earlier : pair.later;
             Scheduled ending = faults.get(index);
             Duration half = Duration.ofMillis(ending.end().minus(later.at()).toMillis() / 2);
-            if (half.compareTo(least) >= 0 && half.compareTo(ending.hold()) < 0) {
+            if (half.compareTo(min) >= 0 && half.compareTo(ending.hold()) < 0) {
                 variants.add(with(faults, index, ending.at(), ending.hold().minus(half)));
             }
         }

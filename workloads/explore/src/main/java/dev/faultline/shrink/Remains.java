@@ -29,8 +29,8 @@ public final class Remains {
     /** Such as {@code one partition of n1 for 0.8 s and 4 operations}. */
     public String sentence() {
         int operations = candidate.operations();
-        String asked = load().orElse(operations == 1 ? "one operation" : operations + " operations");
-        return candidate.faults().isEmpty() ? asked + " and no fault" : of(candidate.faults()) + " and " + asked;
+        String load = load().orElse(operations == 1 ? "one operation" : operations + " operations");
+        return candidate.faults().isEmpty() ? load + " and no fault" : of(candidate.faults()) + " and " + load;
     }
 
     private Optional<String> load() {
@@ -98,14 +98,14 @@ public final class Remains {
             lines.add(new Line(fault.at().toNanos(), "", text));
         }
         candidate.asked().load().forEach(one -> lines.add(line("", one)));
-        List<String> told = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         lines.sort(java.util.Comparator.comparingLong(Line::nanos));
-        lines.forEach(line -> told.add(line.told()));
+        lines.forEach(line -> texts.add(line.describe()));
         candidate
                 .asked()
                 .last()
-                .forEach(one -> told.add(line("recovery + ", one).told()));
-        return told;
+                .forEach(one -> texts.add(line("recovery + ", one).describe()));
+        return texts;
     }
 
     private Line line(String after, AskedOperation one) {
@@ -119,7 +119,7 @@ public final class Remains {
     }
 
     private record Line(long nanos, String after, String text) {
-        String told() {
+        String describe() {
             return after + Durations.withUnit(nanos, 3) + "  " + text;
         }
     }

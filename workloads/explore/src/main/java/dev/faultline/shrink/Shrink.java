@@ -77,20 +77,20 @@ public final class Shrink {
     /**
      * Searches for the smallest failing candidate.
      *
-     * @param told receives each improvement
+     * @param listener receives each improvement
      * @return empty if a schedule of the recorded run does not reproduce the failure
      */
-    public Optional<Smallest> smallest(Consumer<Candidate> told) throws InterruptedException {
+    public Optional<Smallest> smallest(Consumer<Candidate> listener) throws InterruptedException {
         try (attempts) {
             Recorded recorded = new Recorded(test, run);
-            return new Shrinking(attempts, new Stage(test.workload()::group), goal.allowsOtherTiming(), told)
+            return new Shrinking(attempts, new Stage(test.workload()::group), goal.allowsOtherTiming(), listener)
                     .smallest(goal instanceof Goal.SameCause ? recorded.withGeneratedLoad() : recorded.candidates())
                     .map(found -> new Smallest(found, !attempts.over() || attempts.isMinimal(found), attempts.runs()));
         }
     }
 
     /** Runs the candidate, and stores it with its report, replay file and trace. */
-    public RunFolder keep(Candidate smallest, Path results, Asking asking) throws InterruptedException {
+    public RunFolder keep(Candidate smallest, Path results, Asking factory) throws InterruptedException {
         RunFolder folder = RunFolder.create(results, test.name(), clock.wall());
         ShrinkOrigin.write(run, folder);
         Path schedule = folder.asked();
@@ -100,14 +100,14 @@ public final class Shrink {
         } else {
             AskedFile.write(schedule, smallest.faults(), smallest.asked());
         }
-        Test asked = asking.test(schedule, smallest);
+        Test base = factory.test(schedule, smallest);
         Aftermath stillFails = (shrunk, provider, stored, verdict, time) -> {
             if (!goal.isShownBy(verdict)) {
                 throw new IllegalStateException(
                         "the shrunk run no longer failed when it was run again to be saved: " + folder.path());
             }
         };
-        new TestExecutor(asked, new SimulationProvider(), folder, clock)
+        new TestExecutor(base, new SimulationProvider(), folder, clock)
                 .report(List.of(stillFails, new ExplainedFailures()), unprinted -> {});
         return folder;
     }

@@ -30,17 +30,17 @@ final class Shrinking {
     private final Attempts attempts;
     private final Stage stage;
     private final boolean retimes;
-    private final Consumer<Candidate> told;
+    private final Consumer<Candidate> listener;
 
     /**
      * @param retimes whether the faults may be changed and the load lightened, in addition to removals
-     * @param told receives each improvement
+     * @param listener receives each improvement
      */
-    Shrinking(Attempts attempts, Stage stage, boolean retimes, Consumer<Candidate> told) {
+    Shrinking(Attempts attempts, Stage stage, boolean retimes, Consumer<Candidate> listener) {
         this.attempts = attempts;
         this.stage = stage;
         this.retimes = retimes;
-        this.told = told;
+        this.listener = listener;
     }
 
     /** Shrinks the first candidate that fails; empty if none does. */
@@ -49,9 +49,9 @@ final class Shrinking {
         if (failing.isEmpty()) {
             return Optional.empty();
         }
-        Candidate small = smaller(heard(beginnings.get(failing.getAsInt())));
+        Candidate small = smaller(report(beginnings.get(failing.getAsInt())));
         while (true) {
-            Candidate plain = retimes ? plainer(small) : small;
+            Candidate plain = retimes ? simplify(small) : small;
             small = smaller(plain);
             if (small.size() == plain.size()) {
                 small = underOtherSeeds(small);
@@ -62,8 +62,8 @@ final class Shrinking {
         }
     }
 
-    private Candidate heard(Candidate candidate) {
-        told.accept(candidate);
+    private Candidate report(Candidate candidate) {
+        listener.accept(candidate);
         return candidate;
     }
 
@@ -147,7 +147,7 @@ final class Shrinking {
             if (failing.isEmpty()) {
                 break;
             }
-            small = heard(smaller.get(failing.getAsInt()));
+            small = report(smaller.get(failing.getAsInt()));
             needed += failing.getAsInt() * part;
         }
         return small;
@@ -175,7 +175,7 @@ final class Shrinking {
     }
 
     /** Makes the candidate easier to read without changing the number of faults and operations. */
-    private Candidate plainer(Candidate from) throws InterruptedException {
+    private Candidate simplify(Candidate from) throws InterruptedException {
         Candidate plain =
                 firstOr(from, GAPS.stream().map(gap -> Times.closer(from, gap)).toList());
         if (plain.size() > SMALL) {
@@ -210,7 +210,7 @@ final class Shrinking {
 
     private Candidate firstOr(Candidate otherwise, List<Candidate> candidates) throws InterruptedException {
         OptionalInt failing = attempts.first(candidates);
-        return failing.isEmpty() ? otherwise : heard(candidates.get(failing.getAsInt()));
+        return failing.isEmpty() ? otherwise : report(candidates.get(failing.getAsInt()));
     }
 
     /** Each candidate with several seeds. The original seeds come first. */

@@ -123,14 +123,14 @@ final class Stage {
     }
 
     private Candidate recast(Candidate from, int nodes, IntUnaryOperator client) {
-        AskedOperations asked = new AskedOperations(
+        AskedOperations script = new AskedOperations(
                 recast(from.asked().load(), client), recast(from.asked().last(), client));
-        int most = Stream.concat(asked.load().stream(), asked.last().stream())
+        int max = Stream.concat(script.load().stream(), script.last().stream())
                 .mapToInt(AskedOperation::client)
                 .max()
                 .orElse(from.generated().isPresent() ? nodes - 1 : 0);
         int each = group.applyAsInt(nodes);
-        return new Candidate(from.faults(), asked, nodes, (most / each + 1) * each, from.seed(), from.generated());
+        return new Candidate(from.faults(), script, nodes, (max / each + 1) * each, from.seed(), from.generated());
     }
 
     private static List<AskedOperation> recast(List<AskedOperation> operations, IntUnaryOperator client) {

@@ -37,17 +37,17 @@ record Deal(Piece piece, int[] ties, int[] groups, Map<String, Integer> inherite
     static final class Sorter implements Function<byte[], Map<Integer, byte[]>> {
         @Override
         public Map<Integer, byte[]> apply(byte[] packed) {
-            Deal deal = (Deal) Packed.read(packed);
-            Map<Integer, ByteArrayOutputStream> dealt = new HashMap<>();
-            ToIntFunction<EventLines> groups = deal.inOrder();
-            EventLines line = deal.piece.lines();
+            Deal partitioner = (Deal) Packed.read(packed);
+            Map<Integer, ByteArrayOutputStream> chunks = new HashMap<>();
+            ToIntFunction<EventLines> groups = partitioner.inOrder();
+            EventLines line = partitioner.piece.lines();
             while (line.next()) {
                 // Nemesis events are not checked, but group 0 parses them so that malformed lines are found.
                 int group = Math.max(0, groups.applyAsInt(line));
-                line.writeTo(dealt.computeIfAbsent(group, any -> deal.placed()));
+                line.writeTo(chunks.computeIfAbsent(group, any -> partitioner.placed()));
             }
             Map<Integer, byte[]> lines = new HashMap<>();
-            dealt.forEach((group, text) -> lines.put(group, text.toByteArray()));
+            chunks.forEach((group, text) -> lines.put(group, text.toByteArray()));
             return lines;
         }
     }
@@ -59,13 +59,13 @@ record Deal(Piece piece, int[] ties, int[] groups, Map<String, Integer> inherite
     static final class Picker implements Function<byte[], byte[]> {
         @Override
         public byte[] apply(byte[] packed) {
-            Deal deal = (Deal) Packed.read(packed);
+            Deal partitioner = (Deal) Packed.read(packed);
             ByteArrayOutputStream lines = new ByteArrayOutputStream();
             LongStream.Builder ranks = LongStream.builder();
             Set<ProcessId> others = new HashSet<>();
-            ToIntFunction<EventLines> groups = deal.inOrder();
-            EventLines line = deal.piece.lines();
-            for (long rank = deal.firstRank; line.next(); rank++) {
+            ToIntFunction<EventLines> groups = partitioner.inOrder();
+            EventLines line = partitioner.piece.lines();
+            for (long rank = partitioner.firstRank; line.next(); rank++) {
                 int group = groups.applyAsInt(line);
                 if (group == TAKEN || (group == NO_CLIENT && others.add(line.process()))) {
                     line.writeTo(lines);

@@ -93,8 +93,8 @@ public final class SplitHistory {
         return new SplitHistory(machines, pieces, surveys);
     }
 
-    private static long share(long bytes, Machines machines, long most) {
-        return Math.min(most, bytes / TASKS_PER_CORE / machines.cores() + 1);
+    private static long share(long bytes, Machines machines, long max) {
+        return Math.min(max, bytes / TASKS_PER_CORE / machines.cores() + 1);
     }
 
     private int fillGroups(long groupBytes) {
@@ -139,8 +139,8 @@ public final class SplitHistory {
     }
 
     /** Sorts a group's chunks into file order, and writes them as a history. */
-    public static void write(List<byte[]> dealt, Path file) throws IOException {
-        List<byte[]> inOrder = new ArrayList<>(dealt);
+    public static void write(List<byte[]> chunks, Path file) throws IOException {
+        List<byte[]> inOrder = new ArrayList<>(chunks);
         inOrder.sort(Comparator.comparingLong(lines -> ByteBuffer.wrap(lines).getLong()));
         try (OutputStream out = Files.newOutputStream(file)) {
             for (byte[] lines : inOrder) {

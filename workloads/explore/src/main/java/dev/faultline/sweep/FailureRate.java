@@ -98,14 +98,14 @@ public record FailureRate(int failures, int runs, boolean upToLast) {
         return (low + high) / 2;
     }
 
-    /** How likely it is that {@code least} or more of {@code runs} fail, each with probability {@code p}. */
-    static double atLeast(int least, int runs, double p) {
+    /** How likely it is that {@code min} or more of {@code runs} fail, each with probability {@code p}. */
+    static double atLeast(int min, int runs, double p) {
         double logFailed = StrictMath.log(p);
         double logPassed = StrictMath.log1p(-p);
         double logWays = 0; // the logarithm of (runs choose i)
         double sum = 0;
         for (int i = 0; i <= runs; i++) {
-            if (i >= least) {
+            if (i >= min) {
                 sum += StrictMath.exp(logWays + i * logFailed + (runs - i) * logPassed);
             }
             logWays += StrictMath.log((double) (runs - i) / (i + 1));

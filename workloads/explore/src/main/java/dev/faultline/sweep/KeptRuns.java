@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class KeptRuns {
     private final Provider provider;
     private final Clock clock;
-    private final AtomicBoolean storyTold = new AtomicBoolean();
+    private final AtomicBoolean traceSaved = new AtomicBoolean();
 
     KeptRuns(Provider provider, Clock clock) {
         this.provider = provider;
@@ -37,7 +37,7 @@ final class KeptRuns {
     private void explain(RunFolder run, Outcome outcome, Test test) {
         Optional<Failure> failure = Failure.of(test, provider, run, outcome.verdict());
         failure.ifPresent(Failure::keep);
-        if (failure.isPresent() && outcome.kind() == VerdictKind.INVALID && storyTold.compareAndSet(false, true)) {
+        if (failure.isPresent() && outcome.kind() == VerdictKind.INVALID && traceSaved.compareAndSet(false, true)) {
             try {
                 failure.get().tell(clock);
             } catch (InterruptedException e) {

@@ -73,14 +73,14 @@ record Parcel(SweepExecutor.Kept kept, List<Asked> tests, Map<String, byte[]> fi
 
     static Parcel of(SweepExecutor.Kept kept, List<Test> tests) {
         Map<String, byte[]> files = new HashMap<>();
-        List<Asked> asked = new ArrayList<>();
+        List<Asked> specs = new ArrayList<>();
         for (Test test : tests) {
             test.settings()
                     .find(Setting.SCHEDULE)
                     .ifPresent(file -> files.computeIfAbsent(file.toString(), any -> contents(file)));
-            asked.add(Asked.of(test));
+            specs.add(Asked.of(test));
         }
-        return new Parcel(kept, asked, files);
+        return new Parcel(kept, specs, files);
     }
 
     private static byte[] contents(Path path) {

@@ -55,14 +55,14 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
 
     @Override
     public final byte[] apply(byte[] packed) {
-        Parcel parcel = (Parcel) Packed.read(packed);
+        Parcel batch = (Parcel) Packed.read(packed);
         ArrayList<Parcel.Answer> answers = new ArrayList<>();
         try (TemporaryFolder place = TemporaryFolder.create("runs");
                 Scratch scratch = new Scratch(place.path())) {
             RunFolder files = scratch.folder("files");
-            for (Parcel.Asked asked : parcel.tests()) {
-                Test test = test(here(asked, parcel, files), new Seed(asked.seed()));
-                answers.add(run(as(asked, test), parcel, scratch));
+            for (Parcel.Asked spec : batch.tests()) {
+                Test test = test(here(spec, batch, files), new Seed(spec.seed()));
+                answers.add(run(as(spec, test), batch, scratch));
                 if (Thread.currentThread().isInterrupted() || isEnding()) {
                     // The outcome of an interrupted run is meaningless, so another worker must repeat it.
                     throw new IllegalStateException("the worker was lost");
@@ -74,28 +74,28 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
         return Packed.of(answers);
     }
 
-    private Parcel.Answer run(Test test, Parcel parcel, Scratch scratch) {
+    private Parcel.Answer run(Test test, Parcel batch, Scratch scratch) {
         long before = ProcessorTime.nanos();
         RunFolder folder = scratch.folder("run");
-        TestRun.Ended run = TestRun.of(
-                test, new SimulationProvider(), folder, clock, RunWatch.NOBODY, parcel.kept(), failure -> {});
+        TestRun.Ended run =
+                TestRun.of(test, new SimulationProvider(), folder, clock, RunWatch.NOBODY, batch.kept(), failure -> {});
         byte[] left = run.kept() ? PackedFolder.of(folder.path()) : new byte[0];
         return Parcel.Answer.of(run.outcome(), left, (ProcessorTime.nanos() - before) / 1e9);
     }
 
     /** Writes the batch's schedule to a local file, and returns the test with that path. */
-    private static NamedTest here(Parcel.Asked asked, Parcel parcel, RunFolder files) throws IOException {
-        TestSettings settings = TestSettings.fromTexts(asked.settings());
+    private static NamedTest here(Parcel.Asked spec, Parcel batch, RunFolder files) throws IOException {
+        TestSettings settings = TestSettings.fromTexts(spec.settings());
         if (settings.has(Setting.SCHEDULE)) {
-            byte[] schedule = parcel.files().get(settings.get(Setting.SCHEDULE).toString());
+            byte[] schedule = batch.files().get(settings.get(Setting.SCHEDULE).toString());
             Path file = files.path().toAbsolutePath().resolve("schedule.json");
             settings = settings.with(Setting.SCHEDULE, Files.write(file, Objects.requireNonNull(schedule)));
         }
-        return new NamedTest(asked.system(), asked.workload(), asked.classPath(), settings);
+        return new NamedTest(spec.system(), spec.workload(), spec.classPath(), settings);
     }
 
     /** The same test with its original arguments and command. */
-    private static Test as(Parcel.Asked asked, Test test) {
+    private static Test as(Parcel.Asked spec, Test test) {
         return new Test(
                 test.system(),
                 test.workload(),
@@ -105,8 +105,8 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
                 test.plan(),
                 test.seed(),
                 test.version(),
-                asked.command(),
-                asked.words(),
+                spec.command(),
+                spec.words(),
                 test.objectives(),
                 test.settings());
     }

@@ -83,7 +83,7 @@ public final class Sweep implements SweepExecutor {
     }
 
     @Override
-    public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> told) throws InterruptedException {
+    public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> listener) throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(cores, task -> Daemons.create("sweep", task));
 
         try (Scratch scratch = new Scratch(results)) {
@@ -91,7 +91,7 @@ public final class Sweep implements SweepExecutor {
                 int core = i;
                 threads.execute(() -> {
                     try {
-                        work(tests, scratch, core, told);
+                        work(tests, scratch, core, listener);
                     } catch (RuntimeException | Error e) {
                         fail(e);
                     }
@@ -122,7 +122,7 @@ public final class Sweep implements SweepExecutor {
         watch.abandoned();
     }
 
-    private void work(Iterator<Test> tests, Scratch scratch, int core, Consumer<Outcome> told) {
+    private void work(Iterator<Test> tests, Scratch scratch, int core, Consumer<Outcome> listener) {
         while (!stopped) {
             Test test;
             synchronized (tests) {
@@ -135,7 +135,7 @@ public final class Sweep implements SweepExecutor {
             watch.stored(test, outcome);
             synchronized (outcomes) {
                 outcomes.add(outcome);
-                told.accept(outcome);
+                listener.accept(outcome);
             }
         }
     }

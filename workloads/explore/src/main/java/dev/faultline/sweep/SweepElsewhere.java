@@ -28,7 +28,7 @@ public final class SweepElsewhere implements SweepExecutor {
     /** One batch is in transit while the other runs. */
     private static final int PARCELS_PER_CORE = 2;
 
-    private static final long MILLIS_BETWEEN_LOOKS = 20;
+    private static final long POLL_MILLIS = 20;
 
     private final Machines machines;
     private final Class<? extends ParcelWorker> worker;
@@ -41,7 +41,7 @@ public final class SweepElsewhere implements SweepExecutor {
     private final Phaser lanes = new Phaser(1);
     private final ParcelSize size = new ParcelSize();
     private int opened;
-    private volatile boolean allAsked;
+    private volatile boolean allQueued;
     private volatile boolean stopped;
 
     private SweepElsewhere(Machines machines, Class<? extends ParcelWorker> worker, Path results, Kept kept) {
@@ -62,14 +62,14 @@ public final class SweepElsewhere implements SweepExecutor {
     }
 
     @Override
-    public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> told) throws InterruptedException {
-        Thread asker = daemon("sweep-tests", () -> ask(tests), () -> {});
+    public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> listener) throws InterruptedException {
+        Thread producer = daemon("sweep-tests", () -> enqueue(tests), () -> {});
         try (Scratch scratch = new Scratch(results)) {
-            openLanes(scratch, told);
+            openLanes(scratch, listener);
             lanes.awaitAdvanceInterruptibly(lanes.arrive());
         } finally {
             stop();
-            asker.interrupt();
+            producer.interrupt();
         }
         Throwable failed = failure.get();
         if (failed != null) {
@@ -82,23 +82,23 @@ public final class SweepElsewhere implements SweepExecutor {
     }
 
     /** Runs on its own thread, because the iterator may block until outcomes arrive. */
-    private void ask(Iterator<Test> tests) throws InterruptedException {
+    private void enqueue(Iterator<Test> tests) throws InterruptedException {
         while (!stopped && tests.hasNext()) {
             waiting.put(tests.next());
         }
-        allAsked = true;
+        allQueued = true;
     }
 
     /** Starts a sender thread for each batch that the current cores can take. More machines may join later. */
-    private synchronized void openLanes(Scratch scratch, Consumer<Outcome> told) {
+    private synchronized void openLanes(Scratch scratch, Consumer<Outcome> listener) {
         for (; opened < PARCELS_PER_CORE * machines.cores(); opened++) {
             int lane = opened;
             lanes.register();
-            daemon("sweep-" + lane, () -> work(lane, scratch, told), lanes::arriveAndDeregister);
+            daemon("sweep-" + lane, () -> work(lane, scratch, listener), lanes::arriveAndDeregister);
         }
     }
 
-    private void work(int lane, Scratch scratch, Consumer<Outcome> told) throws InterruptedException {
+    private void work(int lane, Scratch scratch, Consumer<Outcome> listener) throws InterruptedException {
         for (List<Test> tests = next(); !tests.isEmpty(); tests = next()) {
             byte[] answer = machines.perform(worker, Packed.of(Parcel.of(kept, tests)));
             List<Parcel.Answer> answers = Parcel.answers(answer);
@@ -106,10 +106,10 @@ public final class SweepElsewhere implements SweepExecutor {
                 Outcome outcome = arrived(tests.get(i), answers.get(i), scratch, lane);
                 synchronized (outcomes) {
                     outcomes.add(outcome);
-                    told.accept(outcome);
+                    listener.accept(outcome);
                 }
             }
-            openLanes(scratch, told);
+            openLanes(scratch, listener);
         }
     }
 
@@ -128,8 +128,8 @@ public final class SweepElsewhere implements SweepExecutor {
     private List<Test> next() throws InterruptedException {
         List<Test> next = new ArrayList<>();
         while (!stopped && next.isEmpty()) {
-            boolean last = allAsked; // read before polling, because it is set after the last put
-            Test first = waiting.poll(MILLIS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS);
+            boolean last = allQueued; // read before polling, because it is set after the last put
+            Test first = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (first != null) {
                 next.add(first);
                 waiting.drainTo(next, size.tests() - 1);

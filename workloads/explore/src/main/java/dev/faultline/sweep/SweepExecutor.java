@@ -20,10 +20,10 @@ public interface SweepExecutor {
      * Runs the tests.
      *
      * @param tests is used by one thread at a time, and may block until earlier outcomes are reported
-     * @param told receives the outcomes one at a time as they arrive, and may call {@link #stop}
+     * @param listener receives the outcomes one at a time as they arrive, and may call {@link #stop}
      * @return the outcomes, sorted by seed
      */
-    List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> told) throws InterruptedException;
+    List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> listener) throws InterruptedException;
 
     /** Starts no more runs, and lets the current ones finish. Any thread may call it. */
     void stop();

@@ -24,15 +24,15 @@ public final class SearchTable {
     }
 
     /** The progress line for one bug. */
-    public static String line(BugSearch bug, int most) {
-        return "  " + bug.bug() + ": " + runs(bug.random(), most) + " with plain seeds (" + seconds(bug.random())
-                + "), " + runs(bug.guided(), most) + " guided (" + seconds(bug.guided()) + ")";
+    public static String line(BugSearch bug, int max) {
+        return "  " + bug.bug() + ": " + runs(bug.random(), max) + " with plain seeds (" + seconds(bug.random()) + "), "
+                + runs(bug.guided(), max) + " guided (" + seconds(bug.guided()) + ")";
     }
 
-    private static List<String> row(BugSearch bug, int most) {
+    private static List<String> row(BugSearch bug, int max) {
         List<String> row = new ArrayList<>(List.of(bug.bug()));
         for (List<Try> tries : List.of(bug.random(), bug.guided())) {
-            row.addAll(List.of(runs(tries, most), seconds(tries), found(tries)));
+            row.addAll(List.of(runs(tries, max), seconds(tries), found(tries)));
         }
         return row;
     }
@@ -42,9 +42,9 @@ public final class SearchTable {
                 + Figures.count(tries.size());
     }
 
-    private static String runs(List<Try> tries, int most) {
+    private static String runs(List<Try> tries, int max) {
         Integer median = SearchRecord.median(tries);
-        int runs = median == null ? most : median;
+        int runs = median == null ? max : median;
         return (median == null ? "> " : "") + runs + (runs == 1 ? " run" : " runs");
     }
 

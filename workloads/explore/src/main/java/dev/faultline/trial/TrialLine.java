@@ -95,16 +95,16 @@ public record TrialLine(Optional<Bug> bug, List<String> words) {
 
     /** What sets it apart from the other lines of its workload. */
     public String name() {
-        List<String> apart = new ArrayList<>();
+        List<String> distinct = new ArrayList<>();
         if (!valueOf("--system").isEmpty()) {
-            apart.add(valueOf("--system"));
+            distinct.add(valueOf("--system"));
         }
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).equals("--option")) {
-                apart.add(words.get(i + 1));
+                distinct.add(words.get(i + 1));
             }
         }
-        return apart.isEmpty() ? "default options" : String.join(", ", apart);
+        return distinct.isEmpty() ? "default options" : String.join(", ", distinct);
     }
 
     /** A description of the faults; empty if there are none. */

@@ -22,7 +22,7 @@ public final class TrialPage {
     private static final int NAME_CHARS = 60;
     private static final int SENTENCE_CHARS = 300;
     private static final int COMMAND_CHARS = 1000;
-    private static final int MOST_FAILURES = 50;
+    private static final int FAILURES_MAX = 50;
 
     private final TrialRecord trial;
 
@@ -166,11 +166,11 @@ public final class TrialPage {
         if (all.isEmpty()) {
             return;
         }
-        String shown = all.size() > MOST_FAILURES ? ", the first " + MOST_FAILURES : "";
+        String shown = all.size() > FAILURES_MAX ? ", the first " + FAILURES_MAX : "";
         html.open("section", "id", "failures");
         html.leaf("h2", "Runs without a bug that were not VALID: " + Figures.count(all.size()) + shown);
         PlainPage.table(html, true, "verdict", "reason", "#seed", "reproduce");
-        for (Failure failure : all.subList(0, Math.min(MOST_FAILURES, all.size()))) {
+        for (Failure failure : all.subList(0, Math.min(FAILURES_MAX, all.size()))) {
             html.open("tr", "class", "r").open("td", "data-l", "verdict");
             PlainPage.sign(html, failure.verdict()).close();
             html.open("td", "data-l", "reason", "class", "rs").open("span");

@@ -18,7 +18,7 @@ public final class TrialTable {
     /** The maximum width in characters. The widest column is truncated first. */
     static final int WIDTH = 100;
 
-    private static final int MOST_FAILURES = 20;
+    private static final int FAILURES_MAX = 20;
 
     private TrialTable() {}
 
@@ -76,11 +76,11 @@ public final class TrialTable {
             lines.add("");
             lines.add("To reproduce the failures:");
             commands.stream()
-                    .limit(MOST_FAILURES)
+                    .limit(FAILURES_MAX)
                     .forEach(command -> lines.add("    " + plain(Shown.cut(command, 1000))));
         }
-        if (commands.size() > MOST_FAILURES) {
-            lines.add("    ... and " + (commands.size() - MOST_FAILURES) + " more");
+        if (commands.size() > FAILURES_MAX) {
+            lines.add("    ... and " + (commands.size() - FAILURES_MAX) + " more");
         }
     }
 

@@ -50,7 +50,9 @@ public final class Comparison {
         if (run.isPresent() && !Histories.same(run.get().history(), replayed.history())) {
             return List.of("different: the line endings in history.edn");
         }
-        return again.verdict().equals(recorded.verdict()) ? List.of() : lines("verdict", told(recorded), told(again));
+        return again.verdict().equals(recorded.verdict())
+                ? List.of()
+                : lines("verdict", describe(recorded), describe(again));
     }
 
     /** Summarizes an identical replay in one line. */
@@ -90,7 +92,7 @@ public final class Comparison {
         return Optional.empty();
     }
 
-    private static String told(ReplayRecord record) {
+    private static String describe(ReplayRecord record) {
         return record.verdict().toUpperCase(Locale.ROOT) + " " + record.sentence();
     }
 

@@ -85,7 +85,7 @@ public final class Failure {
         Tracer tracer = observe(world -> new Tracer(world, window, filter, record.originNanos()), clock);
         History traced = filter.limitsTime() ? Histories.read(run.history()) : history;
         return filter.applyTo(
-                new Traced(tracer, focus).story(traced, faults, record.nodes(), !window.equals(focus.window())));
+                new Traced(tracer, focus).trace(traced, faults, record.nodes(), !window.equals(focus.window())));
     }
 
     private Window window(Focus focus, TraceFilter filter) {
@@ -143,8 +143,8 @@ public final class Failure {
     }
 
     /** Stores the trace with the run and regenerates the report. */
-    public static void show(RunFolder run, StoryRecord story) throws IOException {
-        Json.write(run.story(), story);
+    public static void show(RunFolder run, StoryRecord trace) throws IOException {
+        Json.write(run.story(), trace);
         Report.write(run);
     }
 }

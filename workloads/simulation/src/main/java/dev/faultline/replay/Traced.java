@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** Assembles a trace from the observed messages and events, the clients' history and the faults. */
 final class Traced {
 
-    private static final Set<String> LIVES =
+    private static final Set<String> LIFECYCLE =
             Set.of("leads", "follows", "waits", "steps-down", "campaigns", "starts", "crashes", "pauses", "resumes");
 
     private final Window window;
@@ -31,12 +31,14 @@ final class Traced {
     }
 
     /** @param allKeys whether the trace also has the operations on objects other than the violated one */
-    StoryRecord story(History history, FaultsRecord faults, List<String> nodes, boolean allKeys) {
-        List<FaultsRecord.Window> told = faults(faults);
-        long since =
-                told.stream().mapToLong(FaultsRecord.Window::injectStart).max().orElse(window.from());
+    StoryRecord trace(History history, FaultsRecord faults, List<String> nodes, boolean allKeys) {
+        List<FaultsRecord.Window> windows = faults(faults);
+        long since = windows.stream()
+                .mapToLong(FaultsRecord.Window::injectStart)
+                .max()
+                .orElse(window.from());
         List<StoryRecord.Entry> entries = new ArrayList<>();
-        told.forEach(fault -> entries.add(entry(fault)));
+        windows.forEach(fault -> entries.add(entry(fault)));
         entries.addAll(merged(events(tracer.events(), Math.min(since, window.from())), tracer.messages()));
         entries.addAll(operations(history, allKeys));
         focus.marks().forEach(mark -> mark(entries, mark));
@@ -78,17 +80,17 @@ final class Traced {
      * injected until the violation was observed.
      */
     private List<FaultsRecord.Window> faults(FaultsRecord faults) {
-        List<FaultsRecord.Window> told = new ArrayList<>();
+        List<FaultsRecord.Window> windows = new ArrayList<>();
         for (FaultsRecord.Window fault : faults.faults()) {
             if (fault.injectStart() > window.until()) {
                 break;
             }
-            if (fault.injectStart() <= window.to() && told.stream().noneMatch(this::touches)) {
-                told.clear();
+            if (fault.injectStart() <= window.to() && windows.stream().noneMatch(this::touches)) {
+                windows.clear();
             }
-            told.add(fault);
+            windows.add(fault);
         }
-        return told;
+        return windows;
     }
 
     private boolean touches(FaultsRecord.Window fault) {
@@ -104,16 +106,16 @@ final class Traced {
     /** Selects all events from {@code since} on, and each node's last earlier change of role or process state. */
     private static List<StoryRecord.Event> events(List<StoryRecord.Event> all, long since) {
         Map<String, StoryRecord.Event> before = new TreeMap<>();
-        List<StoryRecord.Event> told = new ArrayList<>();
+        List<StoryRecord.Event> traced = new ArrayList<>();
         for (StoryRecord.Event event : all) {
             if (event.time() >= since) {
-                told.add(event);
-            } else if (LIVES.contains(event.kind())) {
+                traced.add(event);
+            } else if (LIFECYCLE.contains(event.kind())) {
                 before.put(event.node(), event);
             }
         }
-        told.addAll(before.values());
-        return told;
+        traced.addAll(before.values());
+        return traced;
     }
 
     private List<StoryRecord.Operation> operations(History history, boolean allKeys) {

@@ -112,10 +112,10 @@ final class Tracer implements Observer, OutputListener {
      * with the node's name, unless that number is a term.
      */
     private static String words(Env.Event event) {
-        String said = event.detail();
-        String rest = said.startsWith(event.kind() + " ")
-                ? said.substring(event.kind().length() + 1)
-                : said;
+        String detail = event.detail();
+        String rest = detail.startsWith(event.kind() + " ")
+                ? detail.substring(event.kind().length() + 1)
+                : detail;
         String subject = Integer.toString(event.subject());
         boolean bare = event.subject() > 0
                 && (rest.equals(subject) || rest.endsWith(" " + subject))
@@ -156,12 +156,12 @@ final class Tracer implements Observer, OutputListener {
 
     /** The messages in the order in which they were sent. */
     List<StoryRecord.Message> messages() {
-        List<StoryRecord.Message> told = new ArrayList<>();
+        List<StoryRecord.Message> traced = new ArrayList<>();
         for (Sent sent : messages.items()) {
-            told.add(new StoryRecord.Message(
+            traced.add(new StoryRecord.Message(
                     sent.at, sent.arrived, name(sent.from), name(sent.to), sent.text, sent.fate));
         }
-        return told;
+        return traced;
     }
 
     /** The events in chronological order. */

@@ -30,20 +30,20 @@ public record Violation(@Nullable String key, Operation culprit, List<Operation>
         if (verdict.violations().isEmpty()) {
             return Optional.empty();
         }
-        VerdictRecord.Violation told = verdict.violations().get(0);
-        Set<Long> ranks = new TreeSet<>(told.core());
-        told.cited().forEach(cited -> ranks.add(cited.invocation()));
-        ranks.add(told.culprit());
+        VerdictRecord.Violation first = verdict.violations().get(0);
+        Set<Long> ranks = new TreeSet<>(first.core());
+        first.cited().forEach(cited -> ranks.add(cited.invocation()));
+        ranks.add(first.culprit());
         List<Operation> involved = new ArrayList<>();
         Operation culprit = null;
         for (Operation operation : history.operations()) {
-            boolean wrong = operation.invokedRank() == told.culprit() || operation.completedRank() == told.culprit();
+            boolean wrong = operation.invokedRank() == first.culprit() || operation.completedRank() == first.culprit();
             if (wrong || ranks.contains((long) operation.invokedRank())) {
                 involved.add(operation);
             }
             culprit = wrong ? operation : culprit;
         }
-        return culprit == null ? Optional.empty() : Optional.of(new Violation(told.key(), culprit, involved));
+        return culprit == null ? Optional.empty() : Optional.of(new Violation(first.key(), culprit, involved));
     }
 
     /** Whether the operation is on the violated object. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Sends a datagram on every directed link twenty times a second, as the probes of real nodes do. */
 final class Datagrams {
-    private static final long PACE_NANOS = 50_000_000;
+    private static final long GAP_NANOS = 50_000_000;
 
     /** The send times of a link's delivered datagrams, and of all its datagrams. */
     private static final class Sent {
@@ -41,7 +41,7 @@ final class Datagrams {
                 }
             }
         }
-        time.scheduler().at(time.nanos() + PACE_NANOS, this::send);
+        time.scheduler().at(time.nanos() + GAP_NANOS, this::send);
     }
 
     private void send(int from, int to) {

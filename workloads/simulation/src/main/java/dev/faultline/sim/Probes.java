@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Measures individual links with probes that no process sees. It retransmits a lost probe, as TCP would. */
 final class Probes {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration PACE = Duration.ofMillis(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(1);
     private static final int TRIES = 10;
 
     private final SimulatedNetwork network;
@@ -46,7 +46,7 @@ final class Probes {
         for (int i = 0; i < TRIES; i++) {
             AtomicReference<ProbeResult> seen = new AtomicReference<>();
             network.probe(from, to, seen::set);
-            Await.until(time, PATIENCE, PACE, () -> seen.get() != null);
+            Await.until(time, TIMEOUT, POLL, () -> seen.get() != null);
             ProbeResult result = seen.get();
             if (result != null && result.arrived()) {
                 return Duration.ofNanos(result.latencyNanos());
@@ -65,11 +65,11 @@ final class Probes {
         int pieces = (bytes + size - 1) / size;
         long began = time.nanos();
         int missing = pieces;
-        int triesInVain = 0;
+        int failedTries = 0;
         while (missing > 0) {
             int lost = sendPieces(from, to, size, missing);
-            triesInVain = lost == missing ? triesInVain + 1 : 0;
-            if (triesInVain == TRIES) {
+            failedTries = lost == missing ? failedTries + 1 : 0;
+            if (failedTries == TRIES) {
                 throw unreachable(from, to);
             }
             missing = lost;
@@ -90,7 +90,7 @@ final class Probes {
                 }
             });
         }
-        Await.until(time, PATIENCE, PACE, () -> arrived.get() + lost.get() == pieces);
+        Await.until(time, TIMEOUT, POLL, () -> arrived.get() + lost.get() == pieces);
         return lost.get();
     }
 }

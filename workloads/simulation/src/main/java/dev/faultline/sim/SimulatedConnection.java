@@ -32,7 +32,7 @@ final class SimulatedConnection implements Connection {
     @Override
     public void send(byte[] frame, Runnable broken) {
         if (!closed) {
-            world.request(node, frame, this::hear, () -> {
+            world.request(node, frame, this::receive, () -> {
                 if (!closed) {
                     broken.run();
                 }
@@ -40,7 +40,7 @@ final class SimulatedConnection implements Connection {
         }
     }
 
-    private void hear(byte[] frame) {
+    private void receive(byte[] frame) {
         if (!closed) {
             listener.accept(frame);
         }

@@ -183,10 +183,10 @@ final class SimulatedHost implements ReferenceHost, ProgramHost.Simulated, Shell
     }
 
     private Result kill(String signal, String pid) {
-        boolean there = process()
+        boolean running = process()
                 .filter(process -> Long.toString(process.pid()).equals(pid))
                 .isPresent();
-        if (!there) {
+        if (!running) {
             return new Result(1, "", "no process " + pid);
         }
         switch (signal) {

@@ -66,13 +66,13 @@ final class SimulatedPause implements Injection {
                 to,
                 "the state of the process and its view of the cluster during the pause",
                 ran.isEmpty()
-                        ? "no paused node changed its state: " + told(first)
-                        : String.join(" ", ran) + " kept running during the pause: " + told(first) + "; at the end, "
-                                + told(last),
-                Map.of("first", told(first), "last", told(last)));
+                        ? "no paused node changed its state: " + describeViews(first)
+                        : String.join(" ", ran) + " kept running during the pause: " + describeViews(first)
+                                + "; at the end, " + describeViews(last),
+                Map.of("first", describeViews(first), "last", describeViews(last)));
     }
 
-    private String told(Map<String, NodeView> views) {
+    private String describeViews(Map<String, NodeView> views) {
         List<String> parts = new ArrayList<>();
         views.forEach((name, view) -> parts.add(name + describe(view)));
         return String.join("; ", parts);

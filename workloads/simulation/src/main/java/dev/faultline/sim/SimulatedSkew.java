@@ -29,7 +29,7 @@ final class SimulatedSkew implements Injection {
     private final Map<String, Duration> before = new TreeMap<>();
     private final Map<String, Double> rates = new TreeMap<>();
     private final Map<String, List<String>> read = new TreeMap<>();
-    private final List<String> amiss = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
     private final long from;
     private long to;
 
@@ -72,7 +72,7 @@ final class SimulatedSkew implements Injection {
                 .add(measured.toMillis() + " ms off "
                         + (elapsed.isZero() ? "at the start of the fault" : "after " + elapsed.toMillis() + " ms"));
         if (measured.minus(expected).abs().compareTo(TOLERANCE) > 0) {
-            amiss.add("the clock of " + name + " was " + measured.toMillis() + " ms off instead of the planned "
+            problems.add("the clock of " + name + " was " + measured.toMillis() + " ms off instead of the planned "
                     + expected.toMillis() + " ms");
         }
     }
@@ -98,14 +98,14 @@ final class SimulatedSkew implements Injection {
                     .minus(before.getOrDefault(name, Duration.ZERO))
                     .abs();
             if (left.compareTo(TOLERANCE) > 0) {
-                amiss.add("the clock of " + name + " was still " + left.toMillis() + " ms off after the heal");
+                problems.add("the clock of " + name + " was still " + left.toMillis() + " ms off after the heal");
             }
         }
         List<String> parts = new ArrayList<>();
         read.forEach((name, seen) -> parts.add("the clock of " + name + " was " + String.join(" and ", seen)));
-        parts.addAll(amiss);
+        parts.addAll(problems);
         return new Evidence(
-                amiss.isEmpty(),
+                problems.isEmpty(),
                 from,
                 to,
                 "the clock as the process reads it",

@@ -27,7 +27,7 @@ import java.util.regex.PatternSyntaxException;
  */
 final class SimulatedTraps implements Traps {
     /** The call before a crash goes on after this time, unless the fault has begun. */
-    private static final long TO_CLAIM_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long CLAIM_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** A word of hexadecimal digits with a decimal one among them, or any run of decimal digits. */
     private static final Pattern NUMBER =
@@ -83,7 +83,7 @@ final class SimulatedTraps implements Traps {
     private void spring(int node, int trap, String file) {
         TrapEffect effect = effects.apply(trap);
         SimulatedDisk disk = world.disk(node);
-        long reached = disk.hold(effect.crashes() ? TO_CLAIM_NANOS : 1);
+        long reached = disk.hold(effect.crashes() ? CLAIM_NANOS : 1);
         held.put(node, new Held(trap, world.incarnation(node), reached, effect.crashes()));
         if (!effect.crashes()) {
             world.pause(node);
@@ -117,7 +117,7 @@ final class SimulatedTraps implements Traps {
         return Optional.ofNullable(held.get(node))
                 .filter(call -> world.runs(node) && call.incarnation() == world.incarnation(node))
                 .filter(call ->
-                        call.crashes() ? cluster.time().nanos() < call.reached() + TO_CLAIM_NANOS : world.paused(node));
+                        call.crashes() ? cluster.time().nanos() < call.reached() + CLAIM_NANOS : world.paused(node));
     }
 
     /** Waits for the syncs that the process had to finish before it reached the call. */

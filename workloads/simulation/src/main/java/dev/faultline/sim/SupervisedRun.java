@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * first run of each system, workload and choice of options to check that the seed decides everything.
  */
 final class SupervisedRun implements Supervision {
-    private static final List<String> USUAL_CAUSES = List.of(
+    private static final List<String> COMMON_CAUSES = List.of(
             "The usual causes are the real clock, random numbers that do not come from the simulator, threads, state that",
             "outlives a process (a static field or a real file), and the order of a hash table whose keys hash by identity.");
 
@@ -173,7 +173,7 @@ final class SupervisedRun implements Supervision {
             throw new UnusableSystemException(test.system().name() + " is not deterministic: two runs with seed "
                     + test.seed().value()
                     + " differ, so a failure could not be replayed or shrunk"
-                    + Excerpts.indented(Stream.concat(difference.stream(), USUAL_CAUSES.stream())
+                    + Excerpts.indented(Stream.concat(difference.stream(), COMMON_CAUSES.stream())
                             .toList()));
         }
     }

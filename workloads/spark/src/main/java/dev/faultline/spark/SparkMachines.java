@@ -27,18 +27,18 @@ import org.slf4j.LoggerFactory;
 /** Submits tasks to a Spark cluster through a driver that runs as a child process. */
 final class SparkMachines implements Machines {
     private static final Logger LOG = LoggerFactory.getLogger(SparkMachines.class);
-    private static final long SECONDS_TO_END = 20;
+    private static final long EXIT_SECONDS = 20;
 
     private final Process driver;
     private final Path log;
     private final WorkFolder work;
     private final DataInputStream in;
     private final DataOutputStream out;
-    private final Map<Integer, CompletableFuture<List<byte[]>>> asked = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<List<byte[]>>> pending = new ConcurrentHashMap<>();
     private volatile int cores;
-    private volatile boolean ended;
-    private volatile boolean left;
-    private int number;
+    private volatile boolean exited;
+    private volatile boolean closed;
+    private int lastId;
 
     private SparkMachines(Process driver, Path log, WorkFolder work) {
         this.driver = driver;
@@ -58,7 +58,7 @@ final class SparkMachines implements Machines {
             machines.cores = machines.in.readInt();
         } catch (IOException e) {
             machines.close();
-            throw new IOException(lastWords(log), e);
+            throw new IOException(errorLine(log), e);
         }
         Thread listener = new Thread(machines::listen, "spark");
         listener.setDaemon(true);
@@ -71,16 +71,16 @@ final class SparkMachines implements Machines {
         for (String folder : String.valueOf(System.getenv("PATH")).split(":")) {
             Path setsid = Path.of(folder, "setsid");
             if (Files.isExecutable(setsid)) {
-                List<String> apart = new ArrayList<>(List.of(setsid.toString()));
-                apart.addAll(command);
-                return apart;
+                List<String> wrapped = new ArrayList<>(List.of(setsid.toString()));
+                wrapped.addAll(command);
+                return wrapped;
             }
         }
         return command;
     }
 
     /** The line of Spark's log that most likely explains a failure. */
-    static String lastWords(Path log) {
+    static String errorLine(Path log) {
         try {
             List<String> lines = Files.readAllLines(log);
             return lines.stream()
@@ -102,26 +102,26 @@ final class SparkMachines implements Machines {
                 if (frame < 0) {
                     break;
                 }
-                int answered = in.readInt();
+                int id = in.readInt();
                 cores = in.readInt();
-                List<byte[]> row = Frames.row(in);
+                List<byte[]> results = Frames.row(in);
                 // Remove it only after the whole frame is read, so that a truncated frame fails the waiting caller.
-                CompletableFuture<List<byte[]>> answer = asked.remove(answered);
-                if (answer == null) {
+                CompletableFuture<List<byte[]>> reply = pending.remove(id);
+                if (reply == null) {
                     continue;
                 }
                 if (frame == Frames.ANSWER) {
-                    answer.complete(row);
+                    reply.complete(results);
                 } else {
-                    answer.completeExceptionally(new IllegalStateException(
-                            "on Spark: " + new String(row.get(0), Frames.TEXT) + "; all it said is in " + log));
+                    reply.completeExceptionally(new IllegalStateException(
+                            "on Spark: " + new String(results.get(0), Frames.TEXT) + "; all it said is in " + log));
                 }
             }
         } catch (IOException e) {
             LOG.debug("the driver ended within a frame", e);
         } finally {
-            ended = true;
-            asked.values().forEach(answer -> answer.completeExceptionally(ended(null)));
+            exited = true;
+            pending.values().forEach(reply -> reply.completeExceptionally(exitError(null)));
         }
     }
 
@@ -133,7 +133,7 @@ final class SparkMachines implements Machines {
     @Override
     public List<byte[]> performAll(Class<? extends Function<byte[], byte[]>> worker, List<byte[]> parts)
             throws InterruptedException {
-        return ask(Frames.PERFORM, () -> {
+        return call(Frames.PERFORM, () -> {
             out.writeUTF(worker.getName());
             Frames.write(parts, out);
         });
@@ -141,18 +141,18 @@ final class SparkMachines implements Machines {
 
     @Override
     public List<byte[]> regroup(
-            Class<? extends Function<byte[], Map<Integer, byte[]>>> sorter,
+            Class<? extends Function<byte[], Map<Integer, byte[]>>> mapper,
             List<byte[]> parts,
             int groups,
             Class<? extends BiFunction<byte[], List<byte[]>, byte[]>> worker,
-            byte[] order)
+            byte[] request)
             throws InterruptedException {
-        return ask(Frames.REGROUP, () -> {
+        return call(Frames.REGROUP, () -> {
             out.writeInt(groups);
-            out.writeUTF(sorter.getName());
+            out.writeUTF(mapper.getName());
             out.writeUTF(worker.getName());
-            out.writeInt(order.length);
-            out.write(order);
+            out.writeInt(request.length);
+            out.write(request);
             Frames.write(parts, out);
         });
     }
@@ -162,46 +162,46 @@ final class SparkMachines implements Machines {
         void write() throws IOException;
     }
 
-    private List<byte[]> ask(int kind, Frame rest) throws InterruptedException {
-        CompletableFuture<List<byte[]>> answer = new CompletableFuture<>();
+    private List<byte[]> call(int kind, Frame payload) throws InterruptedException {
+        CompletableFuture<List<byte[]>> reply = new CompletableFuture<>();
         synchronized (out) {
-            number++;
-            asked.put(number, answer);
+            lastId++;
+            pending.put(lastId, reply);
             try {
                 out.write(kind);
-                out.writeInt(number);
-                rest.write();
+                out.writeInt(lastId);
+                payload.write();
                 out.flush();
             } catch (IOException e) {
-                throw ended(e);
+                throw exitError(e);
             }
         }
-        if (ended) {
-            throw ended(null);
+        if (exited) {
+            throw exitError(null);
         }
         try {
-            return answer.get();
+            return reply.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()), e);
         }
     }
 
-    private IllegalStateException ended(@Nullable Throwable cause) {
+    private IllegalStateException exitError(@Nullable Throwable cause) {
         return new IllegalStateException(
-                left ? "stopped before the machines had answered" : "Spark ended: " + lastWords(log), cause);
+                closed ? "stopped before the machines had answered" : "Spark ended: " + errorLine(log), cause);
     }
 
     @Override
     public synchronized void close() {
-        if (left) {
+        if (closed) {
             return;
         }
-        left = true;
+        closed = true;
         List<ProcessHandle> executors = driver.descendants().toList();
         try {
             driver.getOutputStream().close(); // the driver exits at the end of its input
-            driver.waitFor(SECONDS_TO_END, TimeUnit.SECONDS);
+            driver.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {

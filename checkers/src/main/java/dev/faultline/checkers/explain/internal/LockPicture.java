@@ -61,8 +61,8 @@ final class LockPicture {
                 List.of());
     }
 
-    private static Mark bar(Look look, PictureOperation op) {
-        return new Mark(look, row(op), op.from(), op.to(), op.function(), op.id());
+    private static Mark bar(Look style, PictureOperation op) {
+        return new Mark(style, row(op), op.from(), op.to(), op.function(), op.id());
     }
 
     private static String row(PictureOperation op) {

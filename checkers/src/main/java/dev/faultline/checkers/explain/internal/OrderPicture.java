@@ -24,7 +24,7 @@ public final class OrderPicture {
 
     private final Scene scene;
     private final String subject;
-    private final PictureOperation misfit;
+    private final PictureOperation badOp;
     private final String value;
 
     /** The other operations on the key that may have taken effect before the misfit ended. */
@@ -38,17 +38,17 @@ public final class OrderPicture {
     /**
      * @param scene has only the operations on the key
      * @param key null if the history has one object
-     * @param misfit the invocation of the first non-linearizable operation
+     * @param badOp the invocation of the first non-linearizable operation
      */
-    public OrderPicture(Scene scene, @Nullable String key, long misfit) {
+    public OrderPicture(Scene scene, @Nullable String key, long badOp) {
         this.scene = scene;
-        this.misfit = scene.get(misfit);
+        this.badOp = scene.get(badOp);
         subject = key == null ? "" : " for key " + PictureText.cut(key, 40);
-        String result = this.misfit.value().get();
+        String result = this.badOp.value().get();
         value = PictureText.cut(result, 40);
         earlier = scene.select(
-                op -> op.id() != misfit && op.id() < this.misfit.completion() && op.outcome() != Outcome.FAIL);
-        readsRegister = isRead(this.misfit) && earlier.stream().allMatch(op -> valueAfter(op) != null);
+                op -> op.id() != badOp && op.id() < this.badOp.completion() && op.outcome() != Outcome.FAIL);
+        readsRegister = isRead(this.badOp) && earlier.stream().allMatch(op -> valueAfter(op) != null);
         writers = earlier.stream()
                 .filter(op -> !isRead(op) && result.equals(valueAfter(op)))
                 .toList();
@@ -61,7 +61,7 @@ public final class OrderPicture {
      */
     public Picture of(List<Long> core, String deadEnd, List<String> assurances) {
         List<PictureOperation> others = core.stream()
-                .filter(id -> id != misfit.id())
+                .filter(id -> id != badOp.id())
                 .sorted()
                 .map(scene::get)
                 .toList();
@@ -73,19 +73,19 @@ public final class OrderPicture {
                 ? "Operations"
                 : "The last " + STEPS_MAX + " of " + count(others.size() + 1) + " operations";
         long began = lanes.steps().get(0).mark().from();
-        lanes.faultSteps(scene.faultsDuring(newer.map(PictureOperation::from).orElse(misfit.from()), misfit.to()));
+        lanes.faultSteps(scene.faultsDuring(newer.map(PictureOperation::from).orElse(badOp.from()), badOp.to()));
         Picture.View steps = lanes.inOrder(caption + subject + " that no order explains");
 
-        long margin = (misfit.to() - began) / 8 + 1;
-        List<PictureOperation> around = scene.select(op -> op.to() >= began - margin && op.from() <= misfit.to());
+        long margin = (badOp.to() - began) / 8 + 1;
+        List<PictureOperation> around = scene.select(op -> op.to() >= began - margin && op.from() <= badOp.to());
         List<PictureOperation> drawn = around.subList(Math.max(0, around.size() - CONTEXT_MAX), around.size());
         drawn.forEach(op -> lanes.add(op.mark(Look.CONTEXT)));
         String all = drawn.size() < around.size() ? "The last " + CONTEXT_MAX + " operations" : "All operations";
-        Picture.View context = lanes.toScale(all + subject, Math.max(0, began - margin), misfit.to() + margin);
+        Picture.View context = lanes.toScale(all + subject, Math.max(0, began - margin), badOp.to() + margin);
         Fold trust = Fold.of(
                 "Why this is not a false alarm",
                 Stream.concat(ruledOut(newer), assurances.stream()).toList());
-        String label = newer.isPresent() ? "stale read" : "impossible " + PictureText.cut(misfit.function(), 20);
+        String label = newer.isPresent() ? "stale read" : "impossible " + PictureText.cut(badOp.function(), 20);
         return new Picture(label, headline, List.of(steps, context), lanes.steps(), List.of(), List.of(trust));
     }
 
@@ -99,8 +99,8 @@ public final class OrderPicture {
         return earlier.stream()
                 .filter(candidate)
                 .filter(op -> op.id() > written
-                        && op.precedes(misfit)
-                        && !misfit.value().get().equals(valueAfter(op)))
+                        && op.precedes(badOp)
+                        && !badOp.value().get().equals(valueAfter(op)))
                 .min(Comparator.comparing(OrderPicture::isRead).thenComparingLong(PictureOperation::completion));
     }
 
@@ -112,19 +112,19 @@ public final class OrderPicture {
             since = writer.from();
         }
         String next = PictureText.cut(String.valueOf(valueAfter(newer)), 40);
-        String gap = scene.duration(misfit.from() - newer.to());
+        String gap = scene.duration(badOp.from() - newer.to());
         lanes.step(
                 isRead(newer) ? "A read returned the newer value " + next : "A write of " + next + " replaced " + value,
                 scene.origin(newer),
                 newer.bar(false));
         lanes.step(
                 "A later read still returned " + value,
-                capital(misfit.who()) + " sent it " + gap + " after that.",
-                misfit.bar(true));
+                capital(badOp.who()) + " sent it " + gap + " after that.",
+                badOp.bar(true));
         lanes.add(new Mark(Look.ALLOWED, "", since, newer.to(), "the value may be " + value));
-        lanes.add(new Mark(Look.FORBIDDEN, "", newer.to(), misfit.to(), value + " is stale from here on"));
-        lanes.add(new Mark(Look.GAP, misfit.row(), newer.to(), misfit.from(), gap + " later", misfit.id()));
-        return "A read was stale: " + misfit.row() + (misfit.node().isEmpty() ? " got " : " returned ") + value
+        lanes.add(new Mark(Look.FORBIDDEN, "", newer.to(), badOp.to(), value + " is stale from here on"));
+        lanes.add(new Mark(Look.GAP, badOp.row(), newer.to(), badOp.from(), gap + " later", badOp.id()));
+        return "A read was stale: " + badOp.row() + (badOp.node().isEmpty() ? " got " : " returned ") + value
                 + subject + ", " + gap
                 + (isRead(newer)
                         ? " after a read of the newer " + next + "."
@@ -137,15 +137,15 @@ public final class OrderPicture {
         }
         String reason =
                 deadEnd.isBlank() ? "" : " After the longest valid order: " + PictureText.cut(deadEnd, 200) + ".";
-        lanes.step(capital(misfit.text()) + " is impossible", scene.origin(misfit) + reason, misfit.bar(true));
-        return "The history" + subject + " is not linearizable: no order explains " + misfit.text() + " by "
-                + misfit.who() + ".";
+        lanes.step(capital(badOp.text()) + " is impossible", scene.origin(badOp) + reason, badOp.bar(true));
+        return "The history" + subject + " is not linearizable: no order explains " + badOp.text() + " by "
+                + badOp.who() + ".";
     }
 
     private Stream<String> ruledOut(Optional<PictureOperation> newer) {
         List<String> points = new ArrayList<>();
         newer.ifPresent(op -> points.add(capital(op.text()) + " and the stale read do not overlap: "
-                + scene.duration(misfit.from() - op.to()) + " lay between them."));
+                + scene.duration(badOp.from() - op.to()) + " lay between them."));
         long open = earlier.stream().filter(op -> !op.isOk() && !isRead(op)).count();
         points.add(
                 open == 0

@@ -68,8 +68,8 @@ public record PictureOperation(
                 + (isOk() ? "" : outcome == Outcome.FAIL ? " (failed)" : " (outcome unknown)");
     }
 
-    public Mark mark(Look look) {
-        return new Mark(look, row(), from, to, text(), id);
+    public Mark mark(Look style) {
+        return new Mark(style, row(), from, to, text(), id);
     }
 
     Mark bar(boolean wrong) {

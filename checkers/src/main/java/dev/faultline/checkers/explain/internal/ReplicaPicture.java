@@ -22,10 +22,10 @@ final class ReplicaPicture {
         for (Citation read : diverged.reads().stream()
                 .sorted(Comparator.comparing(Citation::wrong))
                 .toList()) {
-            Look look = read.wrong() ? Look.ODD_RESULT : Look.RESULT;
+            Look style = read.wrong() ? Look.ODD_RESULT : Look.RESULT;
             scene.find(read.operation())
                     .ifPresent(op -> byResult.computeIfAbsent(read.role(), any -> new ArrayList<>())
-                            .add(new Mark(look, op.row(), op.from(), op.to(), read.role(), op.id())));
+                            .add(new Mark(style, op.row(), op.from(), op.to(), read.role(), op.id())));
         }
         List<String> results = new ArrayList<>();
         for (List<Mark> reads : byResult.values()) {

@@ -73,12 +73,12 @@ final class WritesPicture {
 
     private Picture lost(Evidence.Lost lost) {
         String atLeast = lost.count() < writes.size() ? "at least " : "";
-        String fate = atLeast.isEmpty() ? "lost" : "missing";
+        String outcome = atLeast.isEmpty() ? "lost" : "missing";
         boolean answered = burst.stream().allMatch(op -> op.isOk() && !op.node().isEmpty());
         String some = count(burst.size(), "write");
         String title = answered ? nodes(burst) + " acknowledged " + some : some + were(burst.size()) + lost.known();
-        group(title, "", lost.known() + ", then " + fate);
-        lanes.points(fate, burst, op -> op.mark(Look.CROSS));
+        group(title, "", lost.known() + ", then " + outcome);
+        lanes.points(outcome, burst, op -> op.mark(Look.CROSS));
 
         String them =
                 writes.size() == 1 ? "it" : (burst.size() < writes.size() ? "all " : "those ") + count(writes.size());

@@ -25,14 +25,14 @@ record Decision(Operation request, Operation change, boolean granted, boolean re
     }
 
     /** Describes a wrong decision, followed by these sentences. */
-    Witness witness(List<String> story) {
+    Witness witness(List<String> lines) {
         String changed = granted ? "grant" : "revocation";
         String when = request.invokedAt() < 0 ? "" : new Moment(ageNanos()) + " ";
         return Witness.of(
                 nodeOf(request) + (granted ? " denied a " : " allowed a ") + request.function() + " of key "
                         + Edn.print(request.argument()) + " that began " + when + "after " + nodeOf(change)
                         + " had acknowledged the " + changed + " of the user's permission for that key",
-                story,
+                lines,
                 Cited.context(change, "the acknowledged " + changed),
                 Cited.culprit(request, granted ? "was denied despite the grant" : "succeeded without permission"));
     }

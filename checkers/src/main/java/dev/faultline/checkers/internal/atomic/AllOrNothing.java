@@ -65,7 +65,7 @@ abstract class AllOrNothing implements Checker {
      *
      * @param seen whether an earlier read showed an effect of it
      */
-    abstract Optional<Violation> judge(Change change, Effects effects, boolean seen);
+    abstract Optional<Violation> evaluate(Change change, Effects effects, boolean seen);
 
     /** The verdict on a node's last read that still lists these changes as unfinished. */
     abstract Verdict unfinished(Operation read, Collection<?> names, long quietNanos);
@@ -168,7 +168,7 @@ abstract class AllOrNothing implements Checker {
                 boolean seen = change.outcome() != Outcome.OK && firstShowing(change, earlier) != null;
                 boolean whole = effects.isEverywhere(change, 0) || effects.isEverywhere(change, 1);
                 if (change.outcome() != Outcome.INFO || seen || whole) {
-                    judge(change, effects, seen)
+                    evaluate(change, effects, seen)
                             .or(() -> seen ? vanished(change, effects) : Optional.empty())
                             .ifPresent(violation -> violations.put(change, violation));
                 } else {
@@ -227,29 +227,29 @@ abstract class AllOrNothing implements Checker {
             Map.Entry<Change, Violation> first =
                     violations.entrySet().iterator().next();
             Change change = first.getKey();
-            List<String> story = new ArrayList<>();
+            List<String> lines = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
-            story.add(new Parts(change.operation()).who() + " sent " + noun + " " + change.id() + " for "
+            lines.add(new Parts(change.operation()).who() + " sent " + noun + " " + change.id() + " for "
                     + keys(change.keys()) + ", and " + answer(change.operation()));
             cited.add(Cited.culprit(change.operation(), first.getValue().kind()));
             Effects before = change.outcome() == Outcome.OK ? null : firstShowing(change, earlier);
             if (before != null) {
-                story.add("an earlier read by " + new Parts(before.read).who() + " found " + state(change, before));
+                lines.add("an earlier read by " + new Parts(before.read).who() + " found " + state(change, before));
                 cited.add(Cited.context(before.read, "shows that it had begun"));
             }
-            story.add("the final read by " + new Parts(effects.read).who() + " found no " + noun + " "
+            lines.add("the final read by " + new Parts(effects.read).who() + " found no " + noun + " "
                     + unfinishedField.replace('-', ' ') + ", and " + state(change, effects));
             cited.add(Cited.symptom(effects.read, "shows the final state"));
             if (violations.size() > 1) {
                 Map<String, Integer> counts = new TreeMap<>();
                 violations.values().forEach(violation -> counts.merge(violation.kind(), 1, Integer::sum));
-                story.add(violations.size() + " of " + changes.size() + " " + noun + "s are wrong: "
+                lines.add(violations.size() + " of " + changes.size() + " " + noun + "s are wrong: "
                         + counts.entrySet().stream()
                                 .map(count -> count.getValue() + " " + count.getKey())
                                 .collect(Collectors.joining(", ")));
             }
             return Witness.of(
-                    noun + " " + change.id() + " " + first.getValue().what(), story, cited.toArray(Cited[]::new));
+                    noun + " " + change.id() + " " + first.getValue().what(), lines, cited.toArray(Cited[]::new));
         }
 
         private static String answer(Operation operation) {

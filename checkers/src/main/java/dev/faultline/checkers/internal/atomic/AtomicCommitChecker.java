@@ -53,7 +53,7 @@ public final class AtomicCommitChecker extends AllOrNothing {
     }
 
     @Override
-    Optional<Violation> judge(Change change, Effects effects, boolean seen) {
+    Optional<Violation> evaluate(Change change, Effects effects, boolean seen) {
         if (effects.isEverywhere(change, 1)) {
             return change.outcome() == Outcome.FAIL
                     ? violation("committed after an abort", "committed, although its client was told that it aborted")

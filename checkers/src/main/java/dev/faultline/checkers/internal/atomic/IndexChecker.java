@@ -92,8 +92,8 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
         return verdicts.isEmpty() ? unlessEmpty(finals.lastOfEachNode()) : Verdict.compose(verdicts);
     }
 
-    private static Verdict unlessEmpty(List<Operation> judged) {
-        return judged.stream()
+    private static Verdict unlessEmpty(List<Operation> checked) {
+        return checked.stream()
                         .anyMatch(read -> !new Parts(read)
                                 .collection(read.result(), "table")
                                 .isEmpty())
@@ -128,10 +128,10 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
                                 ? " has an index entry that the table does not account for"
                                 : " is in the table, but not in the index"))
                 .toList();
-        List<String> story = new ArrayList<>();
-        story.add(new Parts(comparison).who() + " read the values " + Parts.shown(comparison.argument())
+        List<String> lines = new ArrayList<>();
+        lines.add(new Parts(comparison).who() + " read the values " + Parts.shown(comparison.argument())
                 + " from the index and from the table in one transaction");
-        story.addAll(differences.subList(1, differences.size()));
+        lines.addAll(differences.subList(1, differences.size()));
         List<Cited> cited = new ArrayList<>();
         long key = surplus.keySet().iterator().next().key();
         changes.stream()
@@ -139,14 +139,14 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
                 .filter(change -> change.outcome() != Outcome.FAIL)
                 .reduce((earlier, later) -> later)
                 .ifPresent(last -> {
-                    story.add("the last change of row " + key + " was " + last.call() + " by " + new Parts(last).who()
+                    lines.add("the last change of row " + key + " was " + last.call() + " by " + new Parts(last).who()
                             + (last.isOk() ? "" : ", whose outcome is unknown"));
                     cited.add(Cited.context(last, "the last change of row " + key));
                 });
-        story.add(extent);
+        lines.add(extent);
         cited.add(Cited.culprit(comparison, "shows the difference"));
         return Witness.of(
-                "the index disagrees with its table: " + differences.get(0), story, cited.toArray(Cited[]::new));
+                "the index disagrees with its table: " + differences.get(0), lines, cited.toArray(Cited[]::new));
     }
 
     private static long key(Operation change) {

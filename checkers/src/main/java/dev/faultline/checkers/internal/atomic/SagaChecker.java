@@ -44,7 +44,7 @@ public final class SagaChecker extends AllOrNothing {
     }
 
     @Override
-    Optional<Violation> judge(Change saga, Effects effects, boolean seen) {
+    Optional<Violation> evaluate(Change saga, Effects effects, boolean seen) {
         if (effects.isEverywhere(saga, 0)) {
             return saga.outcome() == Outcome.OK
                     ? violation("lost", "has no effect, although its client was told that it was done")

@@ -26,7 +26,7 @@ public record Restored(Verdict verdict, @Nullable Shortfall shortfall) {
         return new Restored(Verdict.unknown(cause), null);
     }
 
-    static Restored invalid(String summary, List<String> story, Cited... cited) {
-        return new Restored(Verdict.invalid(Witness.of(summary, story, cited)), null);
+    static Restored invalid(String summary, List<String> lines, Cited... cited) {
+        return new Restored(Verdict.invalid(Witness.of(summary, lines, cited)), null);
     }
 }

@@ -38,17 +38,17 @@ final class RestoredBank extends RestoreChecker {
         if (shown.isEmpty()) {
             return writes.nothing("there are no accounts");
         }
-        List<String> story = List.of("the restored balances are " + Edn.print(state));
+        List<String> lines = List.of("the restored balances are " + Edn.print(state));
         List<Long> changes = new ArrayList<>();
         for (int account = 0; account < accounts; account++) {
             Long money = shown.get(Integer.toString(account));
             if (money == null || money < 0) {
-                return inconsistent("account " + account + (money == null ? " is missing" : " is overdrawn"), story);
+                return inconsistent("account " + account + (money == null ? " is missing" : " is overdrawn"), lines);
             }
             changes.add(Math.subtractExact(money, balance));
         }
         if (shown.size() > accounts) {
-            return inconsistent("it has " + shown.size() + " accounts instead of " + accounts, story);
+            return inconsistent("it has " + shown.size() + " accounts instead of " + accounts, lines);
         }
         long excess = changes.stream().reduce(0L, Math::addExact);
         if (excess != 0) {
@@ -56,11 +56,11 @@ final class RestoredBank extends RestoreChecker {
             return inconsistent(
                     "the restored balances add up to " + (total + excess) + " instead of " + total
                             + ", so it holds only a part of some transfer",
-                    story);
+                    lines);
         }
         return changes.equals(Collections.nCopies(accounts, 0L))
                 ? unchanged(writes, changes)
-                : changed(writes, changes, story);
+                : changed(writes, changes, lines);
     }
 
     /** The keys of a JSON object are strings, so accounts are compared by their digits. */
@@ -88,7 +88,7 @@ final class RestoredBank extends RestoreChecker {
     }
 
     /** Transfers after the backup are considered last, as each further cut is a chance to match by coincidence. */
-    private static Restored changed(Writes writes, List<Long> changes, List<String> story) {
+    private static Restored changed(Writes writes, List<Long> changes, List<String> lines) {
         CutSearch.Result found = new CutSearch(writes, changes, writes.backup().ended()).search();
         if (found.highest() < writes.required()) {
             found = new CutSearch(writes, changes, Long.MAX_VALUE).search();
@@ -97,7 +97,7 @@ final class RestoredBank extends RestoreChecker {
             return inconsistent(
                     "the restored balances have the right total, but the accounts never had them together: it holds a"
                             + " part of a transfer, a failed transfer, or a transfer without an earlier one",
-                    story);
+                    lines);
         }
         if (!found.certain()) {
             return Restored.unknown("too many transfers have an unknown outcome to decide whether the restored"
@@ -109,7 +109,7 @@ final class RestoredBank extends RestoreChecker {
                 : writes.cutAt(found.highest());
     }
 
-    private static Restored inconsistent(String why, List<String> story) {
-        return Restored.invalid("the backup is inconsistent: " + why, story);
+    private static Restored inconsistent(String why, List<String> lines) {
+        return Restored.invalid("the backup is inconsistent: " + why, lines);
     }
 }

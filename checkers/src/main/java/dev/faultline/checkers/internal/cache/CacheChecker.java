@@ -59,13 +59,13 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
     @Override
     public Finding find(History history) {
         try {
-            return judge(history, Access.byKey(history));
+            return decide(history, Access.byKey(history));
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
     }
 
-    private Finding judge(History history, Collection<List<Access>> keys) {
+    private Finding decide(History history, Collection<List<Access>> keys) {
         List<Access> unwritten = new ArrayList<>();
         List<Stale> stale = new ArrayList<>();
         Hits hits = new Hits(history);
@@ -88,7 +88,7 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
             details.put("ms median stale age", stale.get(stale.size() / 2).ageMillis());
             details.put("ms greatest stale age", stale.get(stale.size() - 1).ageMillis());
         }
-        hits.tell(details);
+        hits.addDetails(details);
         return new Finding(name(), unwritten.isEmpty() ? verdict(stale) : unwritten(unwritten.get(0)), details);
     }
 

@@ -13,29 +13,29 @@ import java.util.Optional;
 
 /** Explains a stale read: which process wrote the value, which write replaced it, and which process still read it. */
 final class CacheStory {
-    private final List<String> story = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
     private final List<Cited> cited = new ArrayList<>();
 
     private CacheStory() {}
 
     static Witness ofStale(String summary, Access read, Operation replacement, Lifetimes lifetimes) {
-        CacheStory told = new CacheStory();
-        told.origin(read, replacement, lifetimes);
-        told.add(
+        CacheStory explainer = new CacheStory();
+        explainer.origin(read, replacement, lifetimes);
+        explainer.add(
                 who(replacement) + " replaced it by "
                         + Edn.print(replacement.pair().second()) + during(replacement),
                 Cited.context(replacement, "replaced it"));
         if (read.isHit()) {
-            lifetimes.lastMiss(read).ifPresent(miss -> told.fill(miss, replacement));
+            lifetimes.lastMiss(read).ifPresent(miss -> explainer.fill(miss, replacement));
         }
-        told.add("but after that " + read(read), Cited.culprit(read.operation(), "stale"));
-        return Witness.of(summary, told.story, told.cited.toArray(Cited[]::new));
+        explainer.add("but after that " + read(read), Cited.culprit(read.operation(), "stale"));
+        return Witness.of(summary, explainer.lines, explainer.cited.toArray(Cited[]::new));
     }
 
     private void origin(Access read, Operation replacement, Lifetimes lifetimes) {
         Optional<Operation> origin = lifetimes.origin(read);
         if (origin.isEmpty()) {
-            story.add("key " + read.key() + " had no initial value");
+            lines.add("key " + read.key() + " had no initial value");
             return;
         }
         Operation write = origin.get();
@@ -44,8 +44,10 @@ final class CacheStory {
                         + read.key() + during(write),
                 Cited.context(write, "wrote the value"));
         if (write.completedRank() > replacement.invokedRank()) {
-            Access sight = lifetimes.firstSight(read);
-            add(read(sight) + ", so it had been written by then", Cited.context(sight.operation(), "saw the value"));
+            Access firstRead = lifetimes.firstRead(read);
+            add(
+                    read(firstRead) + ", so it had been written by then",
+                    Cited.context(firstRead.operation(), "saw the value"));
         }
     }
 
@@ -61,7 +63,7 @@ final class CacheStory {
     }
 
     private void add(String sentence, Cited one) {
-        story.add(sentence);
+        lines.add(sentence);
         cited.add(one);
     }
 

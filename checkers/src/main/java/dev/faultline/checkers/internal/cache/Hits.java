@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * therefore not attributed to a fault.
  */
 final class Hits {
-    private static final int PERIODS_TOLD_MAX = 100;
+    private static final int PERIODS_MAX = 100;
 
     private final Tally all = new Tally("");
 
@@ -105,13 +105,13 @@ final class Hits {
         return next;
     }
 
-    void tell(Map<String, Object> details) {
+    void addDetails(Map<String, Object> details) {
         details.put("reads", all.reads);
         details.put("hits", all.hits);
         details.put("hits lost", all.lost);
         periods.values().stream()
                 .filter(period -> period.reads > 0)
-                .limit(PERIODS_TOLD_MAX)
+                .limit(PERIODS_MAX)
                 .forEach(period -> details.put(
                         period.name,
                         period.hits + " of " + period.reads + " reads hit; " + period.lost + " of " + period.due

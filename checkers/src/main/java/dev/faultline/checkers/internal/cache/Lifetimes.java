@@ -61,7 +61,7 @@ final class Lifetimes {
     }
 
     /** The read that was the first to return the same value. */
-    Access firstSight(Access read) {
+    Access firstRead(Access read) {
         return accesses.stream()
                 .filter(other -> other.isAnsweredRead() && Objects.equals(other.value(), read.value()))
                 .min(Comparator.comparingInt(other -> other.operation().completedRank()))

@@ -37,9 +37,9 @@ record Violation(String guarantee, Operation culprit, String what, List<Cited> e
                         .computeIfAbsent(violation.guarantee, name -> new ArrayList<>())
                         .add(violation));
         Violation first = byGuarantee.values().iterator().next().get(0);
-        List<String> story = new ArrayList<>();
-        first.evidence.forEach(cited -> story.add(cited.role()));
-        byGuarantee.forEach((guarantee, all) -> story.add(all.size()
+        List<String> lines = new ArrayList<>();
+        first.evidence.forEach(cited -> lines.add(cited.role()));
+        byGuarantee.forEach((guarantee, all) -> lines.add(all.size()
                 + (all.size() == 1 ? " violation" : " violations") + " of \"" + guarantee + "\""
                 + (guarantee.equals(first.guarantee)
                         ? " in all"
@@ -49,7 +49,7 @@ record Violation(String guarantee, Operation culprit, String what, List<Cited> e
         cited.add(Cited.culprit(first.culprit, "breaks the guarantee \"" + first.guarantee + "\""));
         return Witness.of(
                 "the guarantee \"" + first.guarantee + "\" is broken: " + first.sentence(),
-                story,
+                lines,
                 cited.toArray(Cited[]::new));
     }
 

@@ -35,17 +35,17 @@ enum Access {
     static Optional<Access> forced(Properties properties, Map<String, String> environment) {
         String property = properties.getProperty(PROPERTY, "").strip();
         String name = property.isEmpty() ? VARIABLE : PROPERTY;
-        String said =
+        String output =
                 property.isEmpty() ? environment.getOrDefault(VARIABLE, "").strip() : property;
-        if (said.isEmpty() || said.equals("auto")) {
+        if (output.isEmpty() || output.equals("auto")) {
             return Optional.empty();
         }
         return Optional.of(Arrays.stream(values())
-                .filter(access -> access.word().equals(said))
+                .filter(access -> access.word().equals(output))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name + ": must be auto, "
                         + Arrays.stream(values()).map(Access::word).collect(Collectors.joining(" or ")) + ", not "
-                        + said)));
+                        + output)));
     }
 
     /**

@@ -22,10 +22,10 @@ import java.util.TreeMap;
 final class AccessTrial {
     private static final int API_PORT = 8474;
     /** Some virtual machines look for new ports only every few seconds, and forward none before. */
-    private static final Duration PATIENCE = Timeouts.seconds(20);
+    private static final Duration TIMEOUT = Timeouts.seconds(20);
 
     private static final int ANSWER_MILLIS_MAX = 5_000;
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final DockerClient client;
     private final Images images;
@@ -72,7 +72,7 @@ final class AccessTrial {
     /** Requires a reply, because a port forwarder accepts connections even if nothing listens behind it. */
     private void requireAnswer(Node.Way way) {
         InetSocketAddress published = way.to(API_PORT);
-        if (!Await.until(clock, PATIENCE, PACE, () -> answers(published))) {
+        if (!Await.until(clock, TIMEOUT, POLL, () -> answers(published))) {
             throw new ProviderException(
                     "neither the addresses of containers nor their published ports can be reached from here: if Faultline runs in"
                             + " a container itself, start that container with --network host",

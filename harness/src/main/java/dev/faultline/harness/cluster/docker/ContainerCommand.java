@@ -29,7 +29,7 @@ final class ContainerCommand {
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final int TIMED_OUT = 124;
     private static final Duration POST_START_MAX = Duration.ofMinutes(5);
-    private static final long PACE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private ContainerCommand() {}
 
@@ -94,7 +94,7 @@ final class ContainerCommand {
             throws InterruptedException {
         Clock clock = Clock.system();
         long deadline = clock.nanos() + timeout.toNanos();
-        while (!output.closed.await(Math.min(PACE_NANOS, deadline - clock.nanos()), TimeUnit.NANOSECONDS)) {
+        while (!output.closed.await(Math.min(POLL_NANOS, deadline - clock.nanos()), TimeUnit.NANOSECONDS)) {
             if (clock.nanos() - deadline >= 0) {
                 return false;
             }
@@ -104,7 +104,7 @@ final class ContainerCommand {
             }
         }
         // This waits for the last output, and throws the stream's error if there was one.
-        output.awaitCompletion(PACE_NANOS, TimeUnit.NANOSECONDS);
+        output.awaitCompletion(POLL_NANOS, TimeUnit.NANOSECONDS);
         return true;
     }
 

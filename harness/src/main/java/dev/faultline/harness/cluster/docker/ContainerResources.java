@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ContainerResources implements Resources {
     private static final long PERIOD_MICROS = 100_000;
 
-    private static final Duration TO_END = Timeouts.seconds(3);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration EXIT_TIMEOUT = Timeouts.seconds(3);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final DockerClient client;
     private final Clock clock;
@@ -88,7 +88,7 @@ final class ContainerResources implements Resources {
                 GuestTools.run(client, container, "faultline-greedy-reader", "" + megabytes);
             } catch (DockerException e) {
                 // The limit alone may have been too much for the guest.
-                if (!Await.until(clock, TO_END, PACE, () -> ranOutOfMemory(node))) {
+                if (!Await.until(clock, EXIT_TIMEOUT, POLL, () -> ranOutOfMemory(node))) {
                     throw e;
                 }
             }
@@ -132,7 +132,7 @@ final class ContainerResources implements Resources {
             limits.exec();
         } catch (DockerException e) {
             Optional<String> guest = guestOf.apply(node.name());
-            if (guest.isEmpty() || !Await.until(clock, TO_END, PACE, () -> !isRunning(guest.get()))) {
+            if (guest.isEmpty() || !Await.until(clock, EXIT_TIMEOUT, POLL, () -> !isRunning(guest.get()))) {
                 throw e;
             }
             limits.exec();

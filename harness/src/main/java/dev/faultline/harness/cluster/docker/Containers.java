@@ -149,7 +149,7 @@ final class Containers {
         Node.Way way = ports.to(client, node, Clock.system());
         direct(ports.inside().keySet().stream()
                 .map(way::to)
-                .map(there -> there.getHostString() + ":" + there.getPort())
+                .map(target -> target.getHostString() + ":" + target.getPort())
                 .toList());
         return way;
     }

@@ -42,7 +42,7 @@ final class DockerCluster
         implements Cluster, Guests, NumberedSpares, RestartPolicies, ContainerData, ProcessNamespaces {
     private static final int SSH_PORT = 22;
     /** A node is up in a fraction of a second; on a machine under load it may take longer. */
-    private static final Duration BOOT_PATIENCE = Timeouts.seconds(30);
+    private static final Duration BOOT_TIMEOUT = Timeouts.seconds(30);
 
     private final Containers containers;
     private final Ports ports;
@@ -111,7 +111,7 @@ final class DockerCluster
         SshShell shell =
                 new SshShell(name, sshd.getHostString(), sshd.getPort(), "root", client, host.publicKey(), clock);
         shells.add(shell);
-        shell.awaitReachable(BOOT_PATIENCE);
+        shell.awaitReachable(BOOT_TIMEOUT);
         return new Node(name, address, shell, way, member.orElse(null));
     }
 

@@ -108,9 +108,9 @@ public final class DockerProvider implements Provider {
 
     /** Detects the access mode as a cluster would, on a temporary network. */
     private Access access() {
-        Containers trial = containers(Owner.current(), "trial");
-        trial.close();
-        return trial.access();
+        Containers probe = containers(Owner.current(), "trial");
+        probe.close();
+        return probe.access();
     }
 
     @Override

@@ -34,7 +34,7 @@ public record GuestCheck(List<String> command, Duration timeout, Duration starts
     private static final Pattern KILLS_CONTAINER = Pattern.compile("\\bkill (?!-0 |-s 0 )([-\\w]+ )*-?1\\b");
 
     /** Docker does not count the time that it needs to start the command against the timeout. */
-    private static final Duration TO_LAUNCH = Duration.ofSeconds(1);
+    private static final Duration LAUNCH_GRACE = Duration.ofSeconds(1);
 
     public GuestCheck {
         command = List.copyOf(command);
@@ -51,7 +51,7 @@ public record GuestCheck(List<String> command, Duration timeout, Duration starts
      * The least time between two runs of the check. One such as {@code curl ... || kill 1} keeps its interval, because more
      * runs would stop a container that Docker leaves alone.
      */
-    static Duration leastInterval(CreateContainerCmd guest, ContainerConfig image) {
+    static Duration minInterval(CreateContainerCmd guest, ContainerConfig image) {
         List<HealthCheck> layers = layers(guest, image);
         return of(layers)
                 .filter(check -> KILLS_CONTAINER
@@ -106,7 +106,7 @@ public record GuestCheck(List<String> command, Duration timeout, Duration starts
      */
     public Optional<String> failure(BiFunction<Duration, List<String>, Shell.Result> exec) {
         try {
-            Shell.Result result = exec.apply(timeout.plus(TO_LAUNCH), command);
+            Shell.Result result = exec.apply(timeout.plus(LAUNCH_GRACE), command);
             return result.ok() ? Optional.empty() : Optional.of("the health check " + result.summary(timeout));
         } catch (ProviderException e) {
             return Optional.of("the health check " + e.getMessage());

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 
 /** Manages the application containers (guests) of a cluster. Each joins the network of its node's container. */
 final class GuestContainers {
-    private static final Duration TO_END = Timeouts.seconds(10);
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration EXIT_TIMEOUT = Timeouts.seconds(10);
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final DockerClient client;
@@ -50,9 +50,9 @@ final class GuestContainers {
     private final UnaryOperator<String> containerOf;
 
     /** Creates a named container that is removed with the cluster, and returns its ID. */
-    private final BiFunction<String, CreateContainerCmd, String> maker;
+    private final BiFunction<String, CreateContainerCmd, String> factory;
 
-    private final Map<String, Made> made = new ConcurrentHashMap<>();
+    private final Map<String, Made> created = new ConcurrentHashMap<>();
     private final Map<String, FollowedLog> followed = new ConcurrentHashMap<>();
 
     /**
@@ -86,25 +86,25 @@ final class GuestContainers {
             GuestTools tools,
             GuestImages images,
             UnaryOperator<String> containerOf,
-            BiFunction<String, CreateContainerCmd, String> maker) {
+            BiFunction<String, CreateContainerCmd, String> factory) {
         this.client = client;
         this.clock = clock;
         this.tools = tools;
         this.images = images;
         this.containerOf = containerOf;
-        this.maker = maker;
+        this.factory = factory;
     }
 
     /** The container of the guest on a node; empty when there is none. */
     Optional<String> on(String node) {
-        return Optional.ofNullable(made.get(node)).map(Made::id);
+        return Optional.ofNullable(created.get(node)).map(Made::id);
     }
 
     void start(Node node, Guest guest, Guests.Terms terms, Cluster cluster) {
         try {
-            Made container = made.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
+            Made container = created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
             // Docker notices an exit slightly later than the node, and does not start the container until then.
-            Await.until(clock, TO_END, PACE, () -> !isRunning(container.id()) && !isRunning(container.helper()));
+            Await.until(clock, EXIT_TIMEOUT, POLL, () -> !isRunning(container.id()) && !isRunning(container.helper()));
             synchronized (container) {
                 client.startContainerCmd(container.id()).exec();
                 container.checkedAt().set(clock.nanos());
@@ -131,14 +131,14 @@ final class GuestContainers {
         } catch (DockerException e) {
             failure = EngineWords.of(e);
         }
-        if (!Await.until(clock, TO_END, PACE, () -> ProcessHelper.attach(node) || !isRunning(container.id()))) {
+        if (!Await.until(clock, EXIT_TIMEOUT, POLL, () -> ProcessHelper.attach(node) || !isRunning(container.id()))) {
             throw new ProviderException(
                     "the helper for the processes on " + node + " does not start: " + failure, null);
         }
     }
 
     void awaitStart(Node node) {
-        Made container = made.get(node.name());
+        Made container = created.get(node.name());
         if (container != null) {
             synchronized (container) {
                 // A start holds this lock.
@@ -149,9 +149,9 @@ final class GuestContainers {
     Shell.Result runBeforeStart(
             Node node, Guest guest, Guests.Terms terms, Cluster cluster, Duration timeout, List<String> command) {
         try {
-            Made container = made.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
+            Made container = created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
             String name = containerOf.apply(node.name()) + "-one-off";
-            return new OneOffContainer(client, clock, create -> maker.apply(name, create))
+            return new OneOffContainer(client, clock, create -> factory.apply(name, create))
                     .run(container.id(), terms.data(), timeout, command);
         } catch (DockerException e) {
             throw new ProviderException(command.get(0) + " does not run on " + node + ": " + EngineWords.of(e), e);
@@ -160,10 +160,10 @@ final class GuestContainers {
 
     /** Returns the containers of all guests. The next start on each node makes a new one. */
     List<String> forgetAll() {
-        List<String> ids = made.values().stream()
+        List<String> ids = created.values().stream()
                 .flatMap(each -> Stream.of(each.helper(), each.id()))
                 .toList();
-        made.clear();
+        created.clear();
         return ids;
     }
 
@@ -178,7 +178,7 @@ final class GuestContainers {
     }
 
     Optional<RestartPolicy> restartPolicy(Node node) {
-        return Optional.ofNullable(made.get(node.name())).flatMap(Made::policy);
+        return Optional.ofNullable(created.get(node.name())).flatMap(Made::policy);
     }
 
     boolean allowsRestart(Node node, int restarts) {
@@ -186,8 +186,8 @@ final class GuestContainers {
         if (!policy.getName().equals("on-failure")) {
             return true;
         }
-        int most = policy.getMaximumRetryCount();
-        return exitCode(node).orElse(0) != 0 && (most == 0 || restarts < most);
+        int max = policy.getMaximumRetryCount();
+        return exitCode(node).orElse(0) != 0 && (max == 0 || restarts < max);
     }
 
     Optional<Guests.Running> running(Node node) {
@@ -199,7 +199,7 @@ final class GuestContainers {
     }
 
     Optional<GuestCheck> check(Node node) {
-        return Optional.ofNullable(made.get(node.name())).flatMap(Made::check);
+        return Optional.ofNullable(created.get(node.name())).flatMap(Made::check);
     }
 
     /**
@@ -207,7 +207,7 @@ final class GuestContainers {
      * healthy a moment later. It has sent its signal already, so repeating it does no further harm.
      */
     Optional<String> checkIfDue(Node node, Supplier<Optional<String>> check) {
-        Made container = made.get(node.name());
+        Made container = created.get(node.name());
         if (container == null || container.checksApart().isZero()) {
             return check.get();
         }
@@ -252,7 +252,7 @@ final class GuestContainers {
     }
 
     Optional<InputStream> exportData(Node node) {
-        return Optional.ofNullable(made.get(node.name()))
+        return Optional.ofNullable(created.get(node.name()))
                 .filter(container -> container.disk().isEmpty())
                 .flatMap(container -> container
                         .data()
@@ -261,7 +261,7 @@ final class GuestContainers {
     }
 
     String startScript(Node node, List<Integer> ports) {
-        Made container = Objects.requireNonNull(made.get(node.name()));
+        Made container = Objects.requireNonNull(created.get(node.name()));
         return container
                 .disk()
                 .orElseThrow()
@@ -282,7 +282,7 @@ final class GuestContainers {
     }
 
     private void put(GuestDisk disk, Node node, Made container) {
-        Await.until(clock, TO_END, PACE, () -> GuestDisk.gate(node).isPresent() || !isRunning(container.id()));
+        Await.until(clock, EXIT_TIMEOUT, POLL, () -> GuestDisk.gate(node).isPresent() || !isRunning(container.id()));
         String gate = GuestDisk.gate(node)
                 .orElseThrow(() -> new ProviderException(
                         "the application container on " + node + " does not wait for its disk", null));
@@ -307,7 +307,7 @@ final class GuestContainers {
         Clashes.refuse(guest.image(), shipped, command);
         Optional<GuestDisk> disk = GuestDisk.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));
-        Duration checksApart = GuestCheck.leastInterval(command, shipped);
+        Duration checkInterval = GuestCheck.minInterval(command, shipped);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
         String host = "container:" + containerOf.apply(node.name());
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
@@ -329,9 +329,9 @@ final class GuestContainers {
             config.withUsernsMode(host);
         }
         command.withHostConfig(config);
-        String id = maker.apply(containerOf.apply(node.name()) + "-guest", command);
+        String id = factory.apply(containerOf.apply(node.name()) + "-guest", command);
         guest.fill(client, id);
-        String helper = maker.apply(
+        String helper = factory.apply(
                 containerOf.apply(node.name()) + "-helper",
                 ProcessHelper.configure(client.createContainerCmd(ofNode.getImageId()), id, config));
         ProcessHelper.installClient(node);
@@ -352,7 +352,7 @@ final class GuestContainers {
                 new AtomicBoolean(),
                 new AtomicBoolean(),
                 check,
-                checksApart,
+                checkInterval,
                 new AtomicLong(),
                 policy);
     }

@@ -106,7 +106,7 @@ record GuestDisk(String folder) {
 
     private void graft(Node node, String what, String gate) {
         node.shell()
-                .exec(GuestTools.TO_COPY, List.of("faultline-graft", what, Guests.DISK, gate, folder))
+                .exec(GuestTools.COPY_TIMEOUT, List.of("faultline-graft", what, Guests.DISK, gate, folder))
                 .orThrow();
     }
 

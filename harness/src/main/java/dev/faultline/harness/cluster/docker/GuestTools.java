@@ -26,20 +26,20 @@ final class GuestTools {
     /** The programs' directory, both in application containers and in the node image. */
     static final String FOLDER = "/opt/faultline";
 
-    static final Duration TO_COPY = Timeouts.scaled(Duration.ofMinutes(5));
+    static final Duration COPY_TIMEOUT = Timeouts.scaled(Duration.ofMinutes(5));
 
     private final DockerClient client;
     private final String image;
-    private final Function<CreateContainerCmd, String> maker;
+    private final Function<CreateContainerCmd, String> factory;
     private @Nullable String holder;
 
     /**
-     * @param maker creates a container that is removed with the cluster, and returns its ID
+     * @param factory creates a container that is removed with the cluster, and returns its ID
      */
-    GuestTools(DockerClient client, String image, Function<CreateContainerCmd, String> maker) {
+    GuestTools(DockerClient client, String image, Function<CreateContainerCmd, String> factory) {
         this.client = client;
         this.image = image;
-        this.maker = maker;
+        this.factory = factory;
     }
 
     void bringTo(HostConfig guest) {
@@ -50,13 +50,13 @@ final class GuestTools {
 
     private synchronized String holder() {
         if (holder == null) {
-            String made = maker.apply(client.createContainerCmd(image)
+            String created = factory.apply(client.createContainerCmd(image)
                     .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"))
                     .withVolumes(new Volume(FOLDER))
                     .withEntrypoint("install", "-d", "-m", "1777", Guests.SHARED));
             // Podman populates a volume only when its container starts.
-            client.startContainerCmd(made).exec();
-            holder = made;
+            client.startContainerCmd(created).exec();
+            holder = created;
         }
         return holder;
     }

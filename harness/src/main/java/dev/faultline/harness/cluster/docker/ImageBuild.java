@@ -103,11 +103,11 @@ public final class ImageBuild {
         if (needsHostNetwork(proxies)) {
             build.withNetworkMode("host");
         }
-        Said said = new Said();
+        Said output = new Said();
         try {
-            return build.exec(said).awaitImageId();
+            return build.exec(output).awaitImageId();
         } catch (DockerClientException | DockerException e) {
-            throw failed(folder, said.error.isEmpty() ? EngineWords.of(e) : said.error, e);
+            throw failed(folder, output.error.isEmpty() ? EngineWords.of(e) : output.error, e);
         }
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class ImageProgram {
-    private static final List<String> USUAL_PATH =
+    private static final List<String> DEFAULT_PATH =
             List.of("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin", "");
     private static final int LINKS_MAX = 10;
 
@@ -89,7 +89,7 @@ public final class ImageProgram {
                 .filter(variable -> variable.startsWith("PATH="))
                 .flatMap(variable ->
                         Stream.of(variable.substring("PATH=".length()).split(":")));
-        return Stream.concat(started, Stream.concat(path, USUAL_PATH.stream()).map(folder -> folder + "/" + name))
+        return Stream.concat(started, Stream.concat(path, DEFAULT_PATH.stream()).map(folder -> folder + "/" + name))
                 .distinct()
                 .toList();
     }

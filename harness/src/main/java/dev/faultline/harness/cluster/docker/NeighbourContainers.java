@@ -32,10 +32,10 @@ final class NeighbourContainers {
     private final DockerClient client;
     private final Function<String, InspectImageResponse> images;
     private final UnaryOperator<String> containerOf;
-    private final BiFunction<String, CreateContainerCmd, String> maker;
+    private final BiFunction<String, CreateContainerCmd, String> factory;
     private final String network;
     private final Addresses addresses;
-    private final Map<String, Made> made = new ConcurrentHashMap<>();
+    private final Map<String, Made> created = new ConcurrentHashMap<>();
 
     /**
      * @param check the container's health check, if it has one
@@ -47,20 +47,20 @@ final class NeighbourContainers {
      *
      * @param images inspects an image, and pulls it first if necessary
      * @param containerOf maps a neighbour's name to its container's name
-     * @param maker creates a named container that is removed with the cluster, and returns its ID
+     * @param factory creates a named container that is removed with the cluster, and returns its ID
      * @param network the name of the cluster's network
      */
     NeighbourContainers(
             DockerClient client,
             Function<String, InspectImageResponse> images,
             UnaryOperator<String> containerOf,
-            BiFunction<String, CreateContainerCmd, String> maker,
+            BiFunction<String, CreateContainerCmd, String> factory,
             String network,
             Addresses addresses) {
         this.client = client;
         this.images = images;
         this.containerOf = containerOf;
-        this.maker = maker;
+        this.factory = factory;
         this.network = network;
         this.addresses = addresses;
     }
@@ -68,7 +68,7 @@ final class NeighbourContainers {
     void start(Neighbour neighbour, Cluster cluster, PublishedPorts ports) {
         try {
             Made container = make(neighbour, cluster, ports);
-            made.put(neighbour.name(), container);
+            created.put(neighbour.name(), container);
             client.startContainerCmd(container.id()).exec();
             ContainerCommand.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
         } catch (DockerException e) {
@@ -89,7 +89,7 @@ final class NeighbourContainers {
         }
         HostShape.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
         addresses.ofNeighbour(neighbour.host().addressing()).ifPresent(command::withIpv4Address);
-        String id = maker.apply(containerOf.apply(neighbour.name()), command);
+        String id = factory.apply(containerOf.apply(neighbour.name()), command);
         neighbour.fill(client, id);
         return new Made(id, check);
     }
@@ -112,7 +112,7 @@ final class NeighbourContainers {
     }
 
     private Made started(String name) {
-        Made container = made.get(name);
+        Made container = created.get(name);
         if (container == null) {
             throw new ProviderException(name + " was not started", null);
         }
@@ -129,12 +129,12 @@ final class NeighbourContainers {
                 .filter(name -> exit(started(name).id()).isPresent())
                 .toList();
         List<String> ids = ended.stream().map(name -> started(name).id()).toList();
-        ended.forEach(made::remove);
+        ended.forEach(created::remove);
         return ids;
     }
 
     List<String> names() {
-        return made.keySet().stream().sorted().toList();
+        return created.keySet().stream().sorted().toList();
     }
 
     void copyLog(String name, int lines, OutputStream to) throws IOException {
@@ -142,13 +142,13 @@ final class NeighbourContainers {
     }
 
     List<String> lastLines(Neighbour neighbour) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         try {
-            copyLog(neighbour.name(), LogText.LINES_SEARCHED, said);
+            copyLog(neighbour.name(), LogText.LINES_SEARCHED, output);
         } catch (DockerException | IOException e) {
             return List.of("its log cannot be read: " + e.getMessage());
         }
-        return LogText.summary(said.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES).stream()
+        return LogText.summary(output.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES).stream()
                 .map(String::strip)
                 .toList();
     }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /** Runs a command in a container of its own, which is removed afterwards. */
 record OneOffContainer(DockerClient client, Clock clock, Function<CreateContainerCmd, String> maker) {
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final int TIMED_OUT = 124;
     private static final int LINES = 20;
     private static final int LINES_ALONE = 10_000;
@@ -35,13 +35,13 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
     static Shell.Result alone(
             String image, List<String> command, BiConsumer<DockerClient, String> fill, Duration timeout) {
         DockerClient client = Engine.client();
-        Function<CreateContainerCmd, String> maker = create ->
+        Function<CreateContainerCmd, String> factory = create ->
                 create.withLabels(Owner.current().labels("check")).exec().getId();
         CreateContainerCmd create = client.createContainerCmd(image)
                 .withEntrypoint(command)
                 .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
         try {
-            return new OneOffContainer(client, Clock.system(), maker).execute(create, fill, timeout, LINES_ALONE);
+            return new OneOffContainer(client, Clock.system(), factory).execute(create, fill, timeout, LINES_ALONE);
         } catch (DockerException e) {
             throw new ProviderException("cannot run " + command.get(0) + ": " + EngineWords.of(e), e);
         }
@@ -76,7 +76,7 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
             client.startContainerCmd(id).exec();
             Supplier<InspectContainerResponse.ContainerState> state =
                     () -> client.inspectContainerCmd(id).exec().getState();
-            Await.until(clock, timeout, PACE, () -> Shutdown.hasBegun() || !isRunning(state.get()));
+            Await.until(clock, timeout, POLL, () -> Shutdown.hasBegun() || !isRunning(state.get()));
             InspectContainerResponse.ContainerState last = state.get();
             Long exit = last.getExitCodeLong();
             ByteArrayOutputStream output = new ByteArrayOutputStream();

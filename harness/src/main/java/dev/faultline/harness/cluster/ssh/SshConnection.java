@@ -56,10 +56,10 @@ final class SshConnection implements AutoCloseable {
      * A connected channel of that type.
      *
      * @param setup called on each channel that is tried
-     * @param patience after this long no new attempt is begun
+     * @param timeout after this long no new attempt is begun
      */
-    <C extends Channel> C open(String type, Class<C> kind, Setup<C> setup, Duration patience) {
-        long deadline = clock.nanos() + patience.toNanos();
+    <C extends Channel> C open(String type, Class<C> kind, Setup<C> setup, Duration timeout) {
+        long deadline = clock.nanos() + timeout.toNanos();
         long backoffMillis = BACKOFF_MILLIS_FIRST;
         while (true) {
             try {
@@ -116,12 +116,12 @@ final class SshConnection implements AutoCloseable {
     /** Forwards a local port to a port on the host's loopback until this is closed, and returns the local port. */
     synchronized int forward(int port) {
         try {
-            Integer there = forwarded.get(port);
-            if (there == null) {
-                there = session().setPortForwardingL(LOOPBACK, 0, LOOPBACK, port);
-                forwarded.put(port, there);
+            Integer localPort = forwarded.get(port);
+            if (localPort == null) {
+                localPort = session().setPortForwardingL(LOOPBACK, 0, LOOPBACK, port);
+                forwarded.put(port, localPort);
             }
-            return there;
+            return localPort;
         } catch (JSchException e) {
             throw new ShellException(name + ": cannot forward a port: " + e.getMessage(), e);
         }

@@ -51,7 +51,7 @@ public final class SshShell implements Shell, AutoCloseable {
     /** The node sends SIGKILL one second after the timeout; the rest allows for network delay. */
     private static final Duration GRACE = Timeouts.seconds(4);
     /** How long refused connections are retried before the call fails. */
-    private static final Duration CONNECT_PATIENCE = Timeouts.seconds(3);
+    private static final Duration CONNECT_TIMEOUT = Timeouts.seconds(3);
 
     private final String name;
     private final SshConnection connection;
@@ -128,10 +128,10 @@ public final class SshShell implements Shell, AutoCloseable {
      *
      * @throws ShellException if it does not within the timeout
      */
-    public void awaitReachable(Duration patience) {
+    public void awaitReachable(Duration timeout) {
         try (Capture nowhere = new Capture()) {
             connection
-                    .open("exec", ChannelExec.class, prepared("true", nowhere, nowhere), patience)
+                    .open("exec", ChannelExec.class, prepared("true", nowhere, nowhere), timeout)
                     .disconnect();
         }
     }
@@ -164,7 +164,7 @@ public final class SshShell implements Shell, AutoCloseable {
             Capture err = new Capture();
             long start = clock.nanos();
             ChannelExec channel =
-                    connection.open("exec", ChannelExec.class, prepared(script, out, err), CONNECT_PATIENCE);
+                    connection.open("exec", ChannelExec.class, prepared(script, out, err), CONNECT_TIMEOUT);
             try {
                 // The error stream closes last, with the channel, so the exit code has arrived by then.
                 if (!err.awaitClose(timeout.plus(GRACE).toNanos())) {
@@ -200,7 +200,7 @@ public final class SshShell implements Shell, AutoCloseable {
             channel.setOutputStream(new LineSplitter(lines));
             channel.setErrStream(OutputStream.nullOutputStream());
         };
-        return new SshSession(name, connection.open("exec", ChannelExec.class, setup, CONNECT_PATIENCE));
+        return new SshSession(name, connection.open("exec", ChannelExec.class, setup, CONNECT_TIMEOUT));
     }
 
     @Override
@@ -285,7 +285,7 @@ public final class SshShell implements Shell, AutoCloseable {
     private void sftp(String what, String path, Transfer transfer) {
         channels.acquireUninterruptibly();
         try {
-            ChannelSftp channel = connection.open("sftp", ChannelSftp.class, fresh -> {}, CONNECT_PATIENCE);
+            ChannelSftp channel = connection.open("sftp", ChannelSftp.class, fresh -> {}, CONNECT_TIMEOUT);
             try {
                 transfer.run(channel);
             } finally {

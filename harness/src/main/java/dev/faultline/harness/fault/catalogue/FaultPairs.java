@@ -30,21 +30,21 @@ public final class FaultPairs {
     public FaultPairs(List<FaultShape> shapes, Predicate<FaultPair> done, Seed seed) {
         this.shapes = List.copyOf(shapes);
         Dice dice = seed.dice();
-        for (boolean apart : List.of(false, true)) {
+        for (boolean disjoint : List.of(false, true)) {
             Map<FaultShape, Deque<FaultShape>> followers = new LinkedHashMap<>();
             for (FaultShape first : dice.shuffled(this.shapes)) {
                 followers.put(
                         first,
                         new ArrayDeque<>(dice.shuffled(this.shapes).stream()
-                                .filter(second -> !done.test(pair(first, second, apart)))
+                                .filter(second -> !done.test(pair(first, second, disjoint)))
                                 .toList()));
             }
-            left.put(apart, followers);
+            left.put(disjoint, followers);
         }
     }
 
-    private static FaultPair pair(FaultShape first, FaultShape second, boolean apart) {
-        return new FaultPair(first.name(), second.name(), apart);
+    private static FaultPair pair(FaultShape first, FaultShape second, boolean disjoint) {
+        return new FaultPair(first.name(), second.name(), disjoint);
     }
 
     /** The total number of pairs. */
@@ -60,10 +60,10 @@ public final class FaultPairs {
                 .sum();
     }
 
-    /** The next chain, with at most {@code pairsMost} pairs; empty once all pairs are covered. */
-    public Optional<FaultChain> next(int pairsMost) {
+    /** The next chain, with at most {@code pairsMax} pairs; empty once all pairs are covered. */
+    public Optional<FaultChain> next(int pairsMax) {
         for (Map.Entry<Boolean, Map<FaultShape, Deque<FaultShape>>> entry : left.entrySet()) {
-            List<FaultShape> chain = chain(entry.getValue(), pairsMost);
+            List<FaultShape> chain = chain(entry.getValue(), pairsMax);
             if (!chain.isEmpty()) {
                 return Optional.of(new FaultChain(chain, entry.getKey()));
             }
@@ -71,17 +71,17 @@ public final class FaultPairs {
         return Optional.empty();
     }
 
-    private List<FaultShape> chain(Map<FaultShape, Deque<FaultShape>> followers, int pairsMost) {
+    private List<FaultShape> chain(Map<FaultShape, Deque<FaultShape>> followers, int pairsMax) {
         List<FaultShape> chain = new ArrayList<>();
         FaultShape at = last != null && hasMore(followers, last) ? last : busiest(followers);
         while (at != null) {
             chain.add(at);
             last = at;
-            FaultShape next = chain.size() > pairsMost
+            FaultShape next = chain.size() > pairsMax
                     ? null
                     : followers.getOrDefault(at, new ArrayDeque<>()).poll();
             // At a dead end, repeat a covered pair to reach a shape that still has uncovered successors.
-            at = next != null || chain.size() >= pairsMost ? next : busiest(followers);
+            at = next != null || chain.size() >= pairsMax ? next : busiest(followers);
         }
         return chain;
     }

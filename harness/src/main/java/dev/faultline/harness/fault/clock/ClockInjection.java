@@ -37,8 +37,8 @@ final class ClockInjection implements Injection {
     /** The allowed error, in addition to the uncertainty of a reading. */
     private static final Duration TOLERANCE = Duration.ofMillis(5);
 
-    private static final Duration TO_SEE_ALL_LEVELS = Duration.ofSeconds(5);
-    private static final Duration PACE = Duration.ofMillis(30);
+    private static final Duration LEVELS_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(30);
 
     private final Field field;
     private final SkewClock fault;
@@ -133,7 +133,7 @@ final class ClockInjection implements Injection {
     private void seeAllLevels(String name, NodeClock clock) {
         List<Reading> readings =
                 new ArrayList<>(Stream.ofNullable(last.get(name)).toList());
-        Await.until(field.clock(), TO_SEE_ALL_LEVELS, PACE, () -> {
+        Await.until(field.clock(), LEVELS_TIMEOUT, POLL, () -> {
             boolean all = allLevelsIn(readings);
             if (!all) {
                 readings.add(clock.read());
@@ -169,15 +169,15 @@ final class ClockInjection implements Injection {
     public Evidence evidence() {
         boolean moved = victims.keySet().stream()
                 .allMatch(name -> shows(before, name, Duration.ZERO)
-                        && asAsked(first.get(name), name)
-                        && asAsked(last.get(name), name)
+                        && asPlanned(first.get(name), name)
+                        && asPlanned(last.get(name), name)
                         && !shows(last, name, Duration.ZERO)
                         && allLevelsIn(levels.getOrDefault(name, List.of()))
                         && Stream.of(
                                         levels.getOrDefault(name, List.of()),
                                         family(name).moved().values())
                                 .flatMap(Collection::stream)
-                                .allMatch(reading -> asAsked(reading, name))
+                                .allMatch(reading -> asPlanned(reading, name))
                         && !gaps.containsKey(name)
                         && shows(after, name, Duration.ZERO));
         boolean othersNot = bystanders.keySet().stream().allMatch(name -> shows(bystanders, name, Duration.ZERO));
@@ -207,12 +207,12 @@ final class ClockInjection implements Injection {
     private String summary() {
         List<String> parts = new ArrayList<>(bypasses.values());
         victims.keySet().forEach(name -> parts.add(summary(name)));
-        double most = bystanders.values().stream()
+        double max = bystanders.values().stream()
                 .mapToDouble(reading -> Durations.millis(reading.off().abs()))
                 .max()
                 .orElse(0);
         if (!bystanders.isEmpty()) {
-            parts.add("other nodes were at most " + most + " ms off");
+            parts.add("other nodes were at most " + max + " ms off");
         }
         return String.join("; ", parts);
     }
@@ -260,7 +260,7 @@ final class ClockInjection implements Injection {
     }
 
     /** Whether the reading shows the skew that was requested for its moment. */
-    private boolean asAsked(@Nullable Reading reading, String name) {
+    private boolean asPlanned(@Nullable Reading reading, String name) {
         return reading != null
                 && bases.getOrDefault(name, List.of()).stream()
                         .anyMatch(base -> reading.shows(fault.skew(), base, TOLERANCE));

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The clock of one process on a node, through the helper {@code faultline-clock} that every node has. */
 record NodeClock(Node node, long pid) {
-    private static final int LOOKS = 5;
+    private static final int TRIES_MAX = 5;
     private static final int NO_PROCESS = 4;
     private static final Duration PROMPT = Duration.ofMillis(2);
 
@@ -86,15 +86,15 @@ record NodeClock(Node node, long pid) {
 
     /** Reads the time inside the process. If a busy machine makes a reading imprecise, it returns the best of a few. */
     Reading read() {
-        Reading best = look();
-        for (int looks = 1; looks < LOOKS && best.within().compareTo(PROMPT) > 0; looks++) {
-            Reading next = look();
+        Reading best = sample();
+        for (int tries = 1; tries < TRIES_MAX && best.within().compareTo(PROMPT) > 0; tries++) {
+            Reading next = sample();
             best = next.within().compareTo(best.within()) < 0 ? next : best;
         }
         return best;
     }
 
-    private Reading look() {
+    private Reading sample() {
         return Reading.parse(run("read", List.of()).orThrow());
     }
 

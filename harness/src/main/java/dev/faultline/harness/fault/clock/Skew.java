@@ -60,12 +60,12 @@ public sealed interface Skew {
      * @param partsPerMillion its gain relative to the elapsed time, -1,000,000 to 1,000,000
      */
     record Drift(int partsPerMillion) implements Skew {
-        private static final int MOST = 1_000_000;
+        private static final int PPM_MAX = 1_000_000;
 
         public Drift {
-            if (partsPerMillion < -MOST || partsPerMillion > MOST) {
+            if (partsPerMillion < -PPM_MAX || partsPerMillion > PPM_MAX) {
                 throw new IllegalArgumentException(
-                        "partsPerMillion must be " + -MOST + " to " + MOST + ", not " + partsPerMillion);
+                        "partsPerMillion must be " + -PPM_MAX + " to " + PPM_MAX + ", not " + partsPerMillion);
             }
         }
 
@@ -81,7 +81,7 @@ public sealed interface Skew {
 
         @Override
         public Duration expected(Duration elapsed) {
-            return elapsed.multipliedBy(partsPerMillion).dividedBy(MOST);
+            return elapsed.multipliedBy(partsPerMillion).dividedBy(PPM_MAX);
         }
 
         @Override

@@ -19,9 +19,9 @@ import java.util.TreeMap;
  */
 final class KillInCutInjection implements Injection {
     /** A process may appear only after its start scripts have run. Without this wait it would be started twice. */
-    private static final Duration TO_APPEAR = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Field field;
     private final KillInCut fault;
@@ -38,10 +38,10 @@ final class KillInCutInjection implements Injection {
         this.field = field;
         this.fault = fault;
         this.cut = field.inject(fault.partition());
-        long stood = field.clock().nanos();
+        long activeAt = field.clock().nanos();
         leaveCutAlone(field.clock(), fault.before());
         this.kill = field.inject(new Kill(fault.targets()));
-        this.alone = Duration.ofNanos(field.clock().nanos() - stood);
+        this.alone = Duration.ofNanos(field.clock().nanos() - activeAt);
     }
 
     @Override
@@ -78,8 +78,8 @@ final class KillInCutInjection implements Injection {
         });
         Await.until(
                 field.clock(),
-                field.timeout(TO_APPEAR),
-                PACE,
+                field.timeout(START_TIMEOUT),
+                POLL,
                 () -> killed.stream().allMatch(this::runs));
         leaveCutAlone(field.clock(), fault.after());
         cut.observe();

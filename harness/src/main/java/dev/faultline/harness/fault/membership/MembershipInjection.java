@@ -29,7 +29,7 @@ final class MembershipInjection implements Injection {
     private final SortedSet<String> changed;
     private final SortedMap<String, SortedSet<String>> before;
     private final SortedMap<String, SortedSet<String>> first;
-    private final List<String> amiss = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
     private final @Nullable Process leaverProcess;
     private final @Nullable Node spare;
     private final boolean endedByItself;
@@ -49,7 +49,7 @@ final class MembershipInjection implements Injection {
         this.leaver = leaving.stream().map(cluster::node).findFirst();
         this.members = new TreeSet<>(cluster.names());
         this.changed = new TreeSet<>(members);
-        this.before = roster.toldOnceAgreed(members);
+        this.before = roster.awaitAgreement(members);
         this.leaverProcess = leaver.flatMap(roster::process).orElse(null);
         this.endedByItself = leaver.map(roster::leave).orElse(true);
         changed.removeAll(leaving);
@@ -58,18 +58,18 @@ final class MembershipInjection implements Injection {
             changed.add(spare.name());
             roster.join(spare);
         }
-        this.first = roster.toldOnceAgreed(changed);
+        this.first = roster.awaitAgreement(changed);
         this.from = field.clock().nanos();
     }
 
     @Override
     public void observe() {
-        last = roster.told();
+        last = roster.views();
         leaver.flatMap(roster::process)
                 .ifPresent(process ->
-                        amiss.add("process " + process.pid() + " ran on " + leaver.orElseThrow() + " meanwhile"));
+                        problems.add("process " + process.pid() + " ran on " + leaver.orElseThrow() + " meanwhile"));
         if (spare != null && !roster.hasCaughtUp(spare)) {
-            amiss.add(spare + " answered no linearizable read at the end");
+            problems.add(spare + " answered no linearizable read at the end");
         }
         to = field.clock().nanos();
     }
@@ -80,7 +80,7 @@ final class MembershipInjection implements Injection {
             roster.dismiss(spare, true);
         }
         leaver.filter(node -> !after.containsKey(node.name())).ifPresent(roster::join);
-        after = roster.toldOnceAgreed(members);
+        after = roster.awaitAgreement(members);
         if (!Roster.agree(after, members)) {
             throw new IllegalStateException(
                     "the members do not all report the member list " + words(members) + ": " + after);
@@ -94,7 +94,7 @@ final class MembershipInjection implements Injection {
                 && Roster.agree(last, changed)
                 && Roster.agree(after, members)
                 && (leaver.isEmpty() || (leaverProcess != null && !leaverProcess.equals(successor())))
-                && amiss.isEmpty();
+                && problems.isEmpty();
         return new Evidence(
                 proved,
                 from,
@@ -110,8 +110,8 @@ final class MembershipInjection implements Injection {
 
     private String summary() {
         List<String> parts = new ArrayList<>();
-        parts.add("the member list was " + told(before, members) + " before the fault, " + told(last, changed)
-                + " during it, " + told(after, members) + " after the heal");
+        parts.add("the member list was " + describe(before, members) + " before the fault, " + describe(last, changed)
+                + " during it, " + describe(after, members) + " after the heal");
         leaver.ifPresent(node -> parts.add((leaverProcess == null
                         ? "no process ran on " + node
                         : "process " + leaverProcess.pid() + " of " + node
@@ -121,12 +121,12 @@ final class MembershipInjection implements Injection {
         if (spare != null) {
             parts.add(spare + " joined and answered a linearizable read, then left");
         }
-        parts.addAll(amiss);
+        parts.addAll(problems);
         return String.join("; ", parts);
     }
 
     /** Formats the member list once if all nodes agree, and otherwise the view of each node. */
-    private static String told(SortedMap<String, SortedSet<String>> views, SortedSet<String> expected) {
+    private static String describe(SortedMap<String, SortedSet<String>> views, SortedSet<String> expected) {
         return Roster.agree(views, expected) ? words(expected) : "NOT " + words(expected) + " but " + views;
     }
 

@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
 /** Reads the cluster's membership from its nodes, and changes it. Every change is safe to retry. */
 public final class Roster {
     /** A system may refuse a change until all members have been connected for several seconds. */
-    private static final Duration TO_CHANGE = Duration.ofSeconds(30);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration TO_END = Duration.ofSeconds(10);
-    private static final Duration TO_CATCH_UP = Duration.ofSeconds(30);
-    private static final Duration TO_AGREE = Duration.ofSeconds(15);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(30);
+    private static final Duration AGREE_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Field field;
     private final Cluster cluster;
@@ -42,7 +42,7 @@ public final class Roster {
     }
 
     /** The member list that each node reports. Nodes that run no process or do not respond are omitted. */
-    SortedMap<String, SortedSet<String>> told() {
+    SortedMap<String, SortedSet<String>> views() {
         SortedMap<String, SortedSet<String>> views = new TreeMap<>();
         List<Node> nodes = cluster.nodes();
         List<Optional<SortedSet<String>>> answers =
@@ -55,18 +55,18 @@ public final class Roster {
     }
 
     /** Waits until all these members report exactly this list, or until a timeout, and returns the last reports. */
-    SortedMap<String, SortedSet<String>> toldOnceAgreed(SortedSet<String> members) {
+    SortedMap<String, SortedSet<String>> awaitAgreement(SortedSet<String> members) {
         List<SortedMap<String, SortedSet<String>>> last = new ArrayList<>();
-        Await.until(field.clock(), field.timeout(TO_AGREE), PACE, () -> {
-            last.add(told());
+        Await.until(field.clock(), field.timeout(AGREE_TIMEOUT), POLL, () -> {
+            last.add(views());
             return agree(last.get(last.size() - 1), members);
         });
         return last.get(last.size() - 1);
     }
 
     /** Whether all these members report exactly this member list. */
-    static boolean agree(Map<String, SortedSet<String>> told, SortedSet<String> members) {
-        return members.stream().allMatch(name -> members.equals(told.get(name)));
+    static boolean agree(Map<String, SortedSet<String>> views, SortedSet<String> members) {
+        return members.stream().allMatch(name -> members.equals(views.get(name)));
     }
 
     /**
@@ -75,13 +75,16 @@ public final class Roster {
      * @return true if the process exited by itself, false if it was killed
      */
     boolean leave(Node node) {
-        change(node + " could not be removed from the cluster", asked(node), asked -> {
-            if (isMember(node, asked)) {
-                system.removeMember(node, asked);
+        change(node + " could not be removed from the cluster", contactFor(node), via -> {
+            if (isMember(node, via)) {
+                system.removeMember(node, via);
             }
         });
         boolean byItself = Await.until(
-                field.clock(), field.timeout(TO_END), PACE, () -> process(node).isEmpty());
+                field.clock(),
+                field.timeout(EXIT_TIMEOUT),
+                POLL,
+                () -> process(node).isEmpty());
         end(node);
         return byItself;
     }
@@ -89,13 +92,13 @@ public final class Roster {
     /** Adds a node as a member without data, whatever its state. Returns once it has caught up and synced its disk. */
     public void join(Node node) {
         end(node);
-        change(node + " could not be added to the cluster", asked(node), asked -> {
-            if (isMember(node, asked)) {
-                system.removeMember(node, asked); // left over from a failed attempt
+        change(node + " could not be added to the cluster", contactFor(node), via -> {
+            if (isMember(node, via)) {
+                system.removeMember(node, via); // left over from a failed attempt
             }
-            system.addMember(node, asked, field.options());
+            system.addMember(node, via, field.options());
         });
-        if (!Await.until(field.clock(), field.timeout(TO_CATCH_UP), PACE, () -> system.hasCaughtUp(node))) {
+        if (!Await.until(field.clock(), field.timeout(CATCH_UP_TIME), POLL, () -> system.hasCaughtUp(node))) {
             throw new IllegalStateException(node + " was added to the cluster but does not catch up");
         }
         field.settle(node);
@@ -112,20 +115,23 @@ public final class Roster {
     private void end(Node node) {
         process(node).ifPresent(process -> node.shell().exec("kill", "-KILL", Long.toString(process.pid())));
         if (!Await.until(
-                field.clock(), field.timeout(TO_END), PACE, () -> process(node).isEmpty())) {
+                field.clock(),
+                field.timeout(EXIT_TIMEOUT),
+                POLL,
+                () -> process(node).isEmpty())) {
             throw new IllegalStateException("the process on " + node + " does not exit");
         }
     }
 
     private interface Request {
-        void of(Node asked);
+        void of(Node via);
     }
 
-    private void change(String failure, Node asked, Request request) {
+    private void change(String failure, Node via, Request request) {
         List<ShellException> refusals = new ArrayList<>();
-        boolean done = Await.until(field.clock(), field.timeout(TO_CHANGE), PACE, () -> {
+        boolean done = Await.until(field.clock(), field.timeout(CHANGE_TIMEOUT), POLL, () -> {
             try {
-                request.of(asked);
+                request.of(via);
                 return true;
             } catch (ShellException e) {
                 refusals.add(e);
@@ -138,25 +144,25 @@ public final class Roster {
         }
     }
 
-    private boolean isMember(Node node, Node asked) {
-        return system.members(asked, cluster)
-                .orElseThrow(() -> new ShellException(asked + " does not report the member list", null))
+    private boolean isMember(Node node, Node via) {
+        return system.members(via, cluster)
+                .orElseThrow(() -> new ShellException(via + " does not report the member list", null))
                 .contains(node.name());
     }
 
     /** Chooses another responding member to send the request to. */
-    private Node asked(Node node) {
-        SortedMap<String, SortedSet<String>> told = told();
+    private Node contactFor(Node node) {
+        SortedMap<String, SortedSet<String>> views = views();
         return cluster.nodes().stream()
                 .filter(other -> !other.equals(node)
-                        && told.getOrDefault(other.name(), new TreeSet<>()).contains(other.name()))
+                        && views.getOrDefault(other.name(), new TreeSet<>()).contains(other.name()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no member but " + node + " answers"));
     }
 
     /** Rejoins the initial members that were removed, and retires the spares. */
     List<String> restore() {
-        Optional<SortedSet<String>> members = toldByMost();
+        Optional<SortedSet<String>> members = commonestView();
         if (members.isEmpty()) {
             return List.of("no node reports the cluster's members");
         }
@@ -182,8 +188,8 @@ public final class Roster {
     }
 
     /** The most frequently reported member list. A lagging or removed node may report a stale one. */
-    private Optional<SortedSet<String>> toldByMost() {
-        return told().values().stream()
+    private Optional<SortedSet<String>> commonestView() {
+        return views().values().stream()
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
                 .entrySet()
                 .stream()

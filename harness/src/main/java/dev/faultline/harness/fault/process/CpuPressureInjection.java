@@ -47,7 +47,7 @@ final class CpuPressureInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        AllAtOnce.each(List.copyOf(seen.values()), Throttling::afterwards);
+        AllAtOnce.each(List.copyOf(seen.values()), Throttling::measureAfter);
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         seen.forEach((name, throttling) -> {

@@ -66,8 +66,8 @@ final class KillInjection implements Injection {
         return byName;
     }
 
-    private void noteSurvivors(Function<Node, Boolean> lives) {
-        onEach(lives).forEach((name, alive) -> {
+    private void noteSurvivors(Function<Node, Boolean> isAlive) {
+        onEach(isAlive).forEach((name, alive) -> {
             if (alive) {
                 survivors.add(name);
             }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * for a stopped process.
  */
 final class PauseInjection implements Injection {
-    private static final Duration TO_CHANGE = Duration.ofSeconds(5);
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Field field;
     private final Map<String, PausedProcesses> victims = new TreeMap<>();
@@ -43,7 +43,7 @@ final class PauseInjection implements Injection {
         }
         victims.values().forEach(PausedProcesses::stopFirst);
         victims.forEach((name, victim) -> {
-            Await.until(field.clock(), field.timeout(TO_CHANGE), PACE, () -> {
+            Await.until(field.clock(), field.timeout(CHANGE_TIMEOUT), POLL, () -> {
                 victim.stopOthers();
                 return victim.standStill();
             });
@@ -68,8 +68,8 @@ final class PauseInjection implements Injection {
         victims.forEach((name, victim) -> {
             if (!Await.until(
                     field.clock(),
-                    field.timeout(TO_CHANGE),
-                    PACE,
+                    field.timeout(CHANGE_TIMEOUT),
+                    POLL,
                     () -> victim.threads().stopped() == 0)) {
                 throw new IllegalStateException("the paused process on " + name + " does not resume");
             }

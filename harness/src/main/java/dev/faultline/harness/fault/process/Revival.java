@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Restarts the system on nodes where a fault has stopped it. */
 public final class Revival {
-    private static final Duration TO_END = Duration.ofSeconds(15);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
 
@@ -74,7 +74,7 @@ public final class Revival {
                 ? containers.gracePeriod(node)
                 : Optional.empty();
         boolean killed = grace.isPresent()
-                && !Await.until(field.clock(), grace.get(), PACE, () -> !runs(node))
+                && !Await.until(field.clock(), grace.get(), POLL, () -> !runs(node))
                 && ManagedProcesses.signal(field.cluster(), node, process.pid(), "-KILL")
                         .ok();
         return killed ? grace : Optional.empty();
@@ -102,8 +102,8 @@ public final class Revival {
     public boolean gone(Node node) {
         return Await.until(
                 field.clock(),
-                field.timeout(TO_END),
-                PACE,
+                field.timeout(EXIT_TIMEOUT),
+                POLL,
                 () -> field.system().process(node).isEmpty());
     }
 
@@ -166,7 +166,7 @@ public final class Revival {
         Await.until(
                 field.clock(),
                 field.timeout(field.system().restartsWithin()),
-                PACE,
+                POLL,
                 () -> runs(node) || hasExited(node));
         if (!runs(node)) {
             throw new IllegalStateException(
@@ -198,7 +198,7 @@ public final class Revival {
         AtomicBoolean done = new AtomicBoolean(started);
         AtomicBoolean exited = new AtomicBoolean();
         Duration limit = field.timeout(field.system().restartsWithin());
-        boolean decided = Await.until(field.clock(), limit, PACE, () -> {
+        boolean decided = Await.until(field.clock(), limit, POLL, () -> {
             if ((field.others().isAnotherDue() && runs(node)) || field.system().ready(node)) {
                 return true;
             }

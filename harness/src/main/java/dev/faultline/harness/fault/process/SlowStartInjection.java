@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** A slow start, proved by the identities of the processes and by CPU throttling while the new process started. */
 final class SlowStartInjection implements Injection {
-    private static final Process NOBODY = new Process(0, 0);
+    private static final Process NO_PROCESS = new Process(0, 0);
 
     private final Field field;
     private final SlowStart slow;
@@ -33,7 +33,7 @@ final class SlowStartInjection implements Injection {
         this.revival = new Revival(field);
         this.nodes = slow.targets().stream().map(field.cluster()::node).toList();
         nodes.forEach(node -> victims.put(node.name(), revival.victim(node)));
-        nodes.forEach(node -> revival.signal(node, victims.getOrDefault(node.name(), NOBODY), "-KILL"));
+        nodes.forEach(node -> revival.signal(node, victims.getOrDefault(node.name(), NO_PROCESS), "-KILL"));
         nodes.stream().filter(node -> !revival.gone(node)).forEach(node -> survivors.add(node.name()));
         nodes.forEach(node -> seen.put(node.name(), new Throttling(field, node)));
         Limits.liftIfFails(field.cluster(), nodes, () -> {
@@ -59,13 +59,13 @@ final class SlowStartInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        AllAtOnce.each(List.copyOf(seen.values()), Throttling::afterwards);
+        AllAtOnce.each(List.copyOf(seen.values()), Throttling::measureAfter);
         boolean proved = survivors.isEmpty();
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         for (Node node : nodes) {
-            Process victim = victims.getOrDefault(node.name(), NOBODY);
-            Process successor = successors.getOrDefault(node.name(), NOBODY);
+            Process victim = victims.getOrDefault(node.name(), NO_PROCESS);
+            Process successor = successors.getOrDefault(node.name(), NO_PROCESS);
             Throttling throttling = seen.getOrDefault(node.name(), new Throttling(field, node));
             boolean restarted = successors.containsKey(node.name());
             proved &= restarted && !successor.equals(victim) && throttling.shows(slow.percent());

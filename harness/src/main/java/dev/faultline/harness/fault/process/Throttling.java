@@ -13,7 +13,7 @@ final class Throttling {
     /** How long the node is measured after the heal. */
     static final Duration LULL = Duration.ofMillis(500);
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     /** The kernel enforces the limit per period of 100 ms, and work that begins in one period may end in the next. */
     private static final double TOLERANCE = 1.5;
@@ -45,11 +45,11 @@ final class Throttling {
     }
 
     /** Takes two readings, because the kernel may count throttling late if it was in progress at the heal. */
-    void afterwards() {
+    void measureAfter() {
         settled = ControlGroup.of(node);
         long healed = field.clock().nanos();
         Await.until(
-                field.clock(), LULL.multipliedBy(2), PACE, () -> field.clock().nanos() - healed >= LULL.toNanos());
+                field.clock(), LULL.multipliedBy(2), POLL, () -> field.clock().nanos() - healed >= LULL.toNanos());
         after = ControlGroup.of(node);
     }
 

@@ -13,10 +13,10 @@ import java.util.List;
  * change can be retried.
  */
 final class RollingChange {
-    private static final Duration TO_RECOVER = Duration.ofSeconds(30);
-    private static final Duration TO_SETTLE = Duration.ofSeconds(30);
-    private static final Duration GLANCE = Duration.ofSeconds(1);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(30);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Field field;
     private final Upgradable system;
@@ -42,7 +42,7 @@ final class RollingChange {
         }
         if (nodes.size() == field.cluster().nodes().size()
                 && !Await.until(
-                        field.clock(), field.timeout(TO_SETTLE), PACE, () -> system.hasSettled(field.cluster()))) {
+                        field.clock(), field.timeout(SETTLE_TIMEOUT), POLL, () -> system.hasSettled(field.cluster()))) {
             throw new IllegalStateException("the cluster does not converge on the version that its nodes run");
         }
     }
@@ -58,13 +58,13 @@ final class RollingChange {
         startWhereNoneRuns(List.of(node));
         if (!Await.until(
                 field.clock(),
-                field.timeout(TO_RECOVER),
-                PACE,
+                field.timeout(RECOVERY_TIME),
+                POLL,
                 () -> field.system()
-                        .recovered(field.cluster(), field.timeout(GLANCE))
+                        .recovered(field.cluster(), field.timeout(PROBE_TIMEOUT))
                         .isEmpty())) {
             throw new IllegalStateException("the cluster does not recover after the change of " + node + ": "
-                    + field.system().recovered(field.cluster(), GLANCE).orElse("it has since"));
+                    + field.system().recovered(field.cluster(), PROBE_TIMEOUT).orElse("it has since"));
         }
     }
 

@@ -49,7 +49,7 @@ final class UpgradeInjection implements Injection {
         }
         this.image = images.get(next);
         this.last = next == images.size() - 1;
-        this.before = told();
+        this.before = versions();
         this.from = field.clock().nanos();
         try {
             system.hindrance(nodes.get(0), image).ifPresent(why -> {
@@ -63,15 +63,15 @@ final class UpgradeInjection implements Injection {
     }
 
     /** The version that each node reports. Nodes that do not respond are omitted. */
-    private SortedMap<String, String> told() {
-        SortedMap<String, String> told = new TreeMap<>();
-        nodes.forEach(node -> system.toldVersion(node).ifPresent(version -> told.put(node.name(), version)));
-        return told;
+    private SortedMap<String, String> versions() {
+        SortedMap<String, String> versions = new TreeMap<>();
+        nodes.forEach(node -> system.toldVersion(node).ifPresent(version -> versions.put(node.name(), version)));
+        return versions;
     }
 
     @Override
     public void observe() {
-        meanwhile = told();
+        meanwhile = versions();
         to = field.clock().nanos();
     }
 
@@ -88,7 +88,7 @@ final class UpgradeInjection implements Injection {
             }
         }
         change.startWhereNoneRuns(nodes);
-        after = told();
+        after = versions();
     }
 
     @Override
@@ -107,8 +107,8 @@ final class UpgradeInjection implements Injection {
                 Map.of("image", image, "before", before, "during", meanwhile, "after", after));
     }
 
-    private boolean agree(SortedMap<String, String> told) {
-        return told.size() == nodes.size() && new TreeSet<>(told.values()).size() == 1;
+    private boolean agree(SortedMap<String, String> versions) {
+        return versions.size() == nodes.size() && new TreeSet<>(versions.values()).size() == 1;
     }
 
     private String summary() {
@@ -125,7 +125,7 @@ final class UpgradeInjection implements Injection {
     }
 
     /** Formats the version only once if all nodes agree. */
-    private String words(SortedMap<String, String> told) {
-        return agree(told) ? told.values().iterator().next() : told.toString();
+    private String words(SortedMap<String, String> versions) {
+        return agree(versions) ? versions.values().iterator().next() : versions.toString();
     }
 }

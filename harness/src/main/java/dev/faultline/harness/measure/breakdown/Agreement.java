@@ -40,34 +40,34 @@ final class Agreement {
     @Nullable
     Recovered after(Window fault) {
         Long healed = fault.healEnd();
-        Set<Set<String>> apart = apart(fault);
-        if (healed == null || apart.isEmpty()) {
+        Set<Set<String>> separated = separated(fault);
+        if (healed == null || separated.isEmpty()) {
             return null;
         }
         long seen = healed;
         Iterator<NodeEvent> later = compared.during(healed, Long.MAX_VALUE).iterator();
-        while (!apart.isEmpty() && later.hasNext()) {
+        while (!separated.isEmpty() && later.hasNext()) {
             NodeEvent event = later.next();
             String other = event.subject();
             if (other != null && !other.equals(event.node())) {
-                apart.remove(Set.of(event.node(), other));
+                separated.remove(Set.of(event.node(), other));
                 seen = event.time();
             }
         }
-        return new Recovered(apart.isEmpty() ? Long.valueOf(seen - healed) : null, seen - healed);
+        return new Recovered(separated.isEmpty() ? Long.valueOf(seen - healed) : null, seen - healed);
     }
 
-    private Set<Set<String>> apart(Window fault) {
-        Set<Set<String>> apart = new HashSet<>();
+    private Set<Set<String>> separated(Window fault) {
+        Set<Set<String>> separated = new HashSet<>();
         for (List<String> side : fault.sides()) {
             for (String node : side) {
                 fault.sides().stream()
                         .filter(other -> other != side)
                         .flatMap(List::stream)
                         .filter(other -> comparing.contains(node) && comparing.contains(other))
-                        .forEach(other -> apart.add(Set.of(node, other)));
+                        .forEach(other -> separated.add(Set.of(node, other)));
             }
         }
-        return apart;
+        return separated;
     }
 }

@@ -102,7 +102,7 @@ public final class Partitions {
                                     each.getKey().level(),
                                     each.getValue().replies()))
                             .sorted(Comparator.comparing(Asked::function)
-                                    .thenComparing(asked -> levels.place(asked.level())))
+                                    .thenComparing(entry -> levels.place(entry.level())))
                             .toList());
         }
     }

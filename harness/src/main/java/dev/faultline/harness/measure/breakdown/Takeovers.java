@@ -42,12 +42,12 @@ public final class Takeovers {
                 episode++;
             }
             long until = Episode.nextStart(episodes, episode);
-            long stoodAt = fault.inEffectAt();
+            long activeAt = fault.inEffectAt();
             for (String node : taken.isEmpty() ? List.<String>of() : hit(fault)) {
                 LongSummaryStatistics times = byTime.during(fault.injectStart(), until - 1)
                         .filter(event -> node.equals(event.subject()))
                         .mapToLong(NodeEvent::time)
-                        .map(at -> Math.max(0, at - stoodAt))
+                        .map(at -> Math.max(0, at - activeAt))
                         .summaryStatistics();
                 boolean none = times.getCount() == 0;
                 takeovers.add(new Takeover(

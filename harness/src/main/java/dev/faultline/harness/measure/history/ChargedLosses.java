@@ -16,11 +16,11 @@ import java.util.Objects;
  */
 public final class ChargedLosses {
     private final ByTime<Operation> allLost;
-    private final ByTime<Operation> told;
+    private final ByTime<Operation> acked;
 
     public ChargedLosses(Losses losses) {
         this.allLost = ByTime.of(losses.lost(), Operation::completedAt);
-        this.told = ByTime.of(losses.told(), Operation::completedAt);
+        this.acked = ByTime.of(losses.told(), Operation::completedAt);
     }
 
     /** One for each {@linkplain Episode episode} of these faults, in their order. */
@@ -40,6 +40,6 @@ public final class ChargedLosses {
 
     private Loss between(long after, long to) {
         List<Operation> lost = allLost.after(after, to).toList();
-        return new Loss(lost.size(), told.after(after, to).count(), true, LostWrites.span(lost));
+        return new Loss(lost.size(), acked.after(after, to).count(), true, LostWrites.span(lost));
     }
 }

@@ -106,19 +106,19 @@ public final class LostWrites {
         if (!ofRegisters || readFrom == null) {
             return null;
         }
-        long told = 0;
+        long acked = 0;
         List<Operation> lost = new ArrayList<>();
         for (Write write : acknowledged.after(after, to).toList()) {
             Map.Entry<Long, Integer> newest = write.newest().ceilingEntry(readFrom);
             if (newest != null) {
-                told++;
+                acked++;
                 if (newest.getValue() < write.operation().invokedRank()) {
                     lost.add(write.operation());
                 }
             }
         }
-        boolean known = told > 0 && (linearizable || !lost.isEmpty());
-        return known ? new Loss(lost.size(), told, linearizable, span(lost)) : null;
+        boolean known = acked > 0 && (linearizable || !lost.isEmpty());
+        return known ? new Loss(lost.size(), acked, linearizable, span(lost)) : null;
     }
 
     private static final int FIRST_VALUE = -1;

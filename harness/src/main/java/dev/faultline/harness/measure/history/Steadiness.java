@@ -24,11 +24,11 @@ public final class Steadiness {
     static final long STEADY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final CallTable calls;
-    private final boolean[] asked;
+    private final boolean[] queried;
 
     public Steadiness(CallTable calls, Collection<String> nodes) {
         this.calls = calls;
-        this.asked = calls.among(nodes);
+        this.queried = calls.among(nodes);
     }
 
     /** From the start until the nodes first served steadily, as far as it was seen before {@code until}. */
@@ -61,7 +61,7 @@ public final class Steadiness {
         long[] first = firstServed(start, until);
         long moment = start;
         for (int node = 0; node < first.length; node++) {
-            moment = asked[node] ? Math.max(moment, first[node]) : moment;
+            moment = queried[node] ? Math.max(moment, first[node]) : moment;
         }
         if (moment == CallTable.NEVER) {
             return new Recovered(null, Math.max(0, Math.min(until, lastFailureOfSilent(first, start, until)) - start));
@@ -150,7 +150,7 @@ public final class Steadiness {
     }
 
     private boolean isDown(int call) {
-        return asked[calls.node(call)] && calls.down(call);
+        return queried[calls.node(call)] && calls.down(call);
     }
 
     /** The end of the last failed mutation on a node that never served one again. */
@@ -158,7 +158,7 @@ public final class Steadiness {
         long last = start;
         for (int call = calls.from(start); call < calls.size() && last < until; call++) {
             int node = calls.node(call);
-            if (asked[node]
+            if (queried[node]
                     && calls.mutates(call)
                     && first[node] == CallTable.NEVER
                     && calls.invokedAt(call) >= start) {
@@ -183,7 +183,7 @@ public final class Steadiness {
      * For each node, when it first served a mutation invoked since the start. Later times are capped at {@code until}.
      */
     private long[] firstServed(long start, long until) {
-        long[] first = new long[asked.length];
+        long[] first = new long[queried.length];
         Arrays.setAll(first, node -> calls.servedMutationSince(node, start) ? until : CallTable.NEVER);
         calls.around(start, until)
                 .filter(call -> counts(call, start) && calls.mutates(call))
@@ -192,7 +192,7 @@ public final class Steadiness {
     }
 
     private boolean counts(int call, long start) {
-        return asked[calls.node(call)]
+        return queried[calls.node(call)]
                 && calls.invokedAt(call) >= start
                 && calls.reply(call).serves();
     }

@@ -46,10 +46,10 @@ public final class Scaling {
     }
 
     /**
-     * @param least the minimum target, since an autoscaler must add a pod at the peak load
+     * @param min the minimum target, since an autoscaler must add a pod at the peak load
      */
-    private static Optional<ScalingFigures> out(String workload, List<Count> seen, long least, long until) {
-        long target = seen.stream().mapToLong(Count::wanted).reduce(least, Math::max);
+    private static Optional<ScalingFigures> out(String workload, List<Count> seen, long min, long until) {
+        long target = seen.stream().mapToLong(Count::wanted).reduce(min, Math::max);
         Optional<Count> reached = seen.stream()
                 .filter(count -> count.wanted() >= target && count.ready() >= target)
                 .findFirst();
@@ -57,10 +57,10 @@ public final class Scaling {
     }
 
     /**
-     * @param most the maximum target, since the pod count must return to its initial value when the load does
+     * @param max the maximum target, since the pod count must return to its initial value when the load does
      */
-    private static Optional<ScalingFigures> in(String workload, List<Count> seen, long most, long until) {
-        long target = Math.min(most, seen.get(seen.size() - 1).wanted());
+    private static Optional<ScalingFigures> in(String workload, List<Count> seen, long max, long until) {
+        long target = Math.min(max, seen.get(seen.size() - 1).wanted());
         int settled = seen.size();
         while (settled > 0
                 && Math.max(
@@ -96,8 +96,9 @@ public final class Scaling {
         for (Pacing.Stage stage : pacing.stages()) {
             for (double next : List.of(stage.from(), stage.to())) {
                 if (next != rate) {
-                    boolean goesOn = moving && changes.get(changes.size() - 1).up() == (next > rate);
-                    long began = goesOn ? changes.remove(changes.size() - 1).began() : at;
+                    boolean continues =
+                            moving && changes.get(changes.size() - 1).up() == (next > rate);
+                    long began = continues ? changes.remove(changes.size() - 1).began() : at;
                     changes.add(new Change(began, next > rate, next));
                     moving = true;
                 }

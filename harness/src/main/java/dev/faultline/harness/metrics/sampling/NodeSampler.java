@@ -23,7 +23,7 @@ public final class NodeSampler implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSampler.class);
     private static final int SAMPLES = 4;
     /** Each sample takes one second, plus the timeouts of its commands on a slow disk. */
-    private static final Duration PATIENCE = Timeouts.seconds(6L * SAMPLES);
+    private static final Duration TIMEOUT = Timeouts.seconds(6L * SAMPLES);
 
     private final Node node;
     private final SystemUnderTest system;
@@ -41,8 +41,8 @@ public final class NodeSampler implements Runnable {
     @Override
     public void run() {
         long process = system.process(node).map(SystemUnderTest.Process::pid).orElse(0L);
-        Shell.Result result = node.shell()
-                .exec(PATIENCE, List.of("sh", "-c", SampleScript.of(SAMPLES, process), "sampling the node"));
+        Shell.Result result =
+                node.shell().exec(TIMEOUT, List.of("sh", "-c", SampleScript.of(SAMPLES, process), "sampling the node"));
         List<NodeSample> samples = new ArrayList<>();
         for (Reading reading : SampleScript.parse(result.out(), process)) {
             samples.add(new NodeSample(reading.nanos() - origin, node.name(), reading.since(last)));

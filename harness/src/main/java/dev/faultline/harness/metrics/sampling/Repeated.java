@@ -15,7 +15,7 @@ public final class Repeated {
     private static final Logger LOG = LoggerFactory.getLogger(Repeated.class);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-    private final Duration pace;
+    private final Duration interval;
     private final Clock clock;
     private final Runnable action;
     private final CountDownLatch over = new CountDownLatch(1);
@@ -23,10 +23,10 @@ public final class Repeated {
     private boolean failed;
 
     /**
-     * @param pace the minimum time between two starts of the action
+     * @param interval the minimum time between two starts of the action
      */
-    public Repeated(String name, Duration pace, Clock clock, Runnable action) {
-        this.pace = pace;
+    public Repeated(String name, Duration interval, Clock clock, Runnable action) {
+        this.interval = interval;
         this.clock = clock;
         this.action = action;
         this.thread = Daemons.create("watch-" + name, this::run);
@@ -35,7 +35,7 @@ public final class Repeated {
 
     private void run() {
         try {
-            long began = clock.nanos() - pace.toNanos(); // the first run starts at once
+            long began = clock.nanos() - interval.toNanos(); // the first run starts at once
             while (!over.await(Math.max(0, left(began)), TimeUnit.NANOSECONDS)) {
                 began = clock.nanos();
                 failed = !succeeds();
@@ -46,7 +46,7 @@ public final class Repeated {
     }
 
     private long left(long began) {
-        return began + (failed ? AFTER_FAILURE : pace).toNanos() - clock.nanos();
+        return began + (failed ? AFTER_FAILURE : interval).toNanos() - clock.nanos();
     }
 
     private boolean succeeds() {
@@ -67,9 +67,9 @@ public final class Repeated {
     }
 
     /** Waits for the running action. After the timeout, the action is abandoned on its daemon thread. */
-    public void await(Duration patience) {
+    public void await(Duration timeout) {
         try {
-            thread.join(Math.max(1, patience.toMillis()));
+            thread.join(Math.max(1, timeout.toMillis()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -28,10 +28,10 @@ public final class ResponseTime implements Runnable {
 
     @Override
     public void run() {
-        long asked = now.getAsLong();
+        long start = now.getAsLong();
         boolean ready = system.ready(node);
-        double millis = Math.round((now.getAsLong() - asked) / 1e3) / 1e3;
+        double millis = Math.round((now.getAsLong() - start) / 1e3) / 1e3;
         NodeMetric metric = ready ? NodeMetric.RESPONSE : NodeMetric.NO_ANSWER;
-        out.append(List.of(new NodeSample(asked, node.name(), Map.of(metric.key(), millis))));
+        out.append(List.of(new NodeSample(start, node.name(), Map.of(metric.key(), millis))));
     }
 }

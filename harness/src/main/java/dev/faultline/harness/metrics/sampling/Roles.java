@@ -31,12 +31,12 @@ public final class Roles {
     public Runnable of(Node node, TellsRole system, LongSupplier now) {
         return () -> {
             long at = now.getAsLong();
-            Optional<TellsRole.Standing> standing = system.standing(node);
+            Optional<TellsRole.Standing> status = system.standing(node);
             seen(
                     at,
                     node.name(),
-                    standing.map(s -> s.role().name().toLowerCase(Locale.ROOT)).orElse(RoleChange.SILENT),
-                    standing.map(TellsRole.Standing::term).orElse(null));
+                    status.map(s -> s.role().name().toLowerCase(Locale.ROOT)).orElse(RoleChange.SILENT),
+                    status.map(TellsRole.Standing::term).orElse(null));
         };
     }
 

@@ -49,7 +49,7 @@ public final class ShardSampler implements AutoCloseable {
     }
 
     public void sample(Node node) {
-        long asked = now.getAsLong();
+        long start = now.getAsLong();
         try {
             record(node.name(), system.shardStatus(node));
         } catch (InterruptedException e) {
@@ -57,25 +57,25 @@ public final class ShardSampler implements AutoCloseable {
         } catch (Exception e) {
             LOG.debug("{} reported no shard status: {}", node, e.getMessage());
             if (!Thread.currentThread().isInterrupted()) {
-                recordFailure(node.name(), asked);
+                recordFailure(node.name(), start);
             }
         }
     }
 
-    private synchronized void recordFailure(String node, long asked) {
+    private synchronized void recordFailure(String node, long start) {
         idle.remove(node);
-        lines.append(List.of(new ShardSample(asked, node, null, List.of(), List.of(), true)));
+        lines.append(List.of(new ShardSample(start, node, null, List.of(), List.of(), true)));
     }
 
     private synchronized void record(String node, Sharded.Status status) {
         ShardMap map = status.map();
-        ShardMap news = map != null && map.version() > version ? map : null;
-        version = news == null ? version : news.version();
+        ShardMap newer = map != null && map.version() > version ? map : null;
+        version = newer == null ? version : newer.version();
         boolean waits = !status.inDoubt().isEmpty() || !status.blocked().isEmpty();
         boolean changed = waits ? idle.remove(node) : idle.add(node);
-        if (waits || changed || news != null) {
+        if (waits || changed || newer != null) {
             lines.append(List.of(new ShardSample(
-                    now.getAsLong(), node, news, sorted(status.inDoubt()), sorted(status.blocked()), false)));
+                    now.getAsLong(), node, newer, sorted(status.inDoubt()), sorted(status.blocked()), false)));
         }
     }
 

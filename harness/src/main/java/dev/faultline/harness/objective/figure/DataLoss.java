@@ -91,11 +91,11 @@ public final class DataLoss {
         return backup(run, "the restore took ", backup -> Optional.ofNullable(backup.restoreTime()));
     }
 
-    private static Measured backup(RunFigures run, String sentence, Function<BackupFigures, Optional<Long>> figure) {
+    private static Measured backup(RunFigures run, String sentence, Function<BackupFigures, Optional<Long>> metric) {
         BackupFigures backup = run.metrics().backup();
         return backup == null
                 ? Measured.gap("no backup was taken (--backup-at)")
-                : figure.apply(backup)
+                : metric.apply(backup)
                         .map(nanos -> Measured.of((double) nanos, sentence + Unit.DURATION.print((double) nanos)))
                         .orElse(Measured.gap("no consistent backup was restored"));
     }

@@ -60,7 +60,7 @@ public final class RecoveryTimes {
         return election(run, OfFault::election, "no node was elected after a suspicion during ");
     }
 
-    private static Measured election(RunFigures run, Function<OfFault, @Nullable Long> figure, String gap) {
+    private static Measured election(RunFigures run, Function<OfFault, @Nullable Long> metric, String gap) {
         ElectionFigures elections = run.metrics().elections();
         if (elections == null) {
             return Measured.gap(SILENT);
@@ -70,7 +70,7 @@ public final class RecoveryTimes {
                     if (election == null || election.hit() == null) {
                         return NOTHING;
                     }
-                    Long nanos = figure.apply(election);
+                    Long nanos = metric.apply(election);
                     return nanos == null ? Measured.gap(gap + run.name(fault)) : took(run, fault, nanos);
                 })
                 .or("no fault removed the leader");

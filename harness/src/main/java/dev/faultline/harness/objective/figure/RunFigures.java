@@ -30,12 +30,12 @@ public final class RunFigures {
     }
 
     /** Measures each proved fault. A fault that is not proved is a gap. */
-    Measured each(Function<FaultFigures, Measured> figure) {
+    Measured each(Function<FaultFigures, Measured> metric) {
         if (metrics.recovery().isEmpty()) {
             return Measured.gap("no fault was injected");
         }
         return Measured.all(metrics.recovery().stream()
-                .map(fault -> proved(fault) ? figure.apply(fault) : Measured.gap(name(fault) + " is not proved"))
+                .map(fault -> proved(fault) ? metric.apply(fault) : Measured.gap(name(fault) + " is not proved"))
                 .toList());
     }
 

@@ -19,9 +19,9 @@ record Bar(
         String label,
         @Nullable Double top,
         @Nullable Double bottom) {
-    static Bar of(String look, long fromNanos, long toNanos, String label) {
+    static Bar of(String style, long fromNanos, long toNanos, String label) {
         return new Bar(
-                look, ViewerData.seconds(fromNanos), ViewerData.seconds(toNanos), Shown.cut(label, 300), null, null);
+                style, ViewerData.seconds(fromNanos), ViewerData.seconds(toNanos), Shown.cut(label, 300), null, null);
     }
 
     Bar between(double above, double below) {

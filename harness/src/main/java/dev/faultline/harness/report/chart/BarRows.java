@@ -32,7 +32,7 @@ final class BarRows {
     private static final int COLOURS = 6;
 
     /** Where the results of a check coincide, the first of these is shown. */
-    private static final List<String> CHECK_LOOKS = List.of("wrong", "firing", "held", "pending");
+    private static final List<String> CHECK_STYLES = List.of("wrong", "firing", "held", "pending");
 
     private final RunData run;
     private final long end;
@@ -89,9 +89,9 @@ final class BarRows {
     }
 
     /** What happened before or after the history stands at its edge. */
-    private Bar moment(String look, long at, String label) {
+    private Bar moment(String style, long at, String label) {
         long within = Math.max(0, Math.min(end, at));
-        return Bar.of(look, within, within, label);
+        return Bar.of(style, within, within, label);
     }
 
     /** Divides the run into as many slots as a row has room for bars. */
@@ -106,7 +106,7 @@ final class BarRows {
                 .filter(result -> result.to() != null
                         || (result.phase() != CheckRecord.Phase.REPORTED && result.outcome() == Outcome.TRUE))
                 .sorted(Comparator.comparingInt(
-                        result -> CHECK_LOOKS.indexOf(bar(result).look())))
+                        result -> CHECK_STYLES.indexOf(bar(result).look())))
                 .forEach(result -> byName.computeIfAbsent(result.name(), name -> new TreeMap<>())
                         .putIfAbsent(slot(Objects.requireNonNullElse(result.to(), 0L)), bar(result)));
         byName.forEach((name, bySlot) -> add(name, bySlot.values().stream()));
@@ -158,10 +158,10 @@ final class BarRows {
     }
 
     /** One bar for each series of adjacent steps. */
-    private static Stream<Bar> periods(BitSet steps, long stepNanos, String look, String label) {
+    private static Stream<Bar> periods(BitSet steps, long stepNanos, String style, String label) {
         return steps.stream()
                 .filter(step -> step == 0 || !steps.get(step - 1))
-                .mapToObj(first -> Bar.of(look, first * stepNanos, steps.nextClearBit(first) * stepNanos, label));
+                .mapToObj(first -> Bar.of(style, first * stepNanos, steps.nextClearBit(first) * stepNanos, label));
     }
 
     private void addKubernetesEvents() {

@@ -47,12 +47,12 @@ record NodeRow(
                         bars.add(Bar.of(
                                 "polled", span.earliest(), span.from(), "role uncertain; next poll: " + span.words()));
                     }
-                    bars.add(Bar.of(look(span.role()), span.from(), span.to(), span.words()));
+                    bars.add(Bar.of(style(span.role()), span.from(), span.to(), span.words()));
                 });
         return bars;
     }
 
-    private static String look(String role) {
+    private static String style(String role) {
         return switch (role) {
             case RoleChange.LEADER, RoleChange.FOLLOWER, RoleChange.CANDIDATE, RoleSpan.DOWN -> role;
             default -> RoleChange.SILENT;

@@ -58,15 +58,15 @@ record PackedOperations(
 
     /**
      * @param wrong the history indexes of the operations in violations
-     * @param room the characters that the chunks may take
+     * @param space the characters that the chunks may take
      */
-    static PackedOperations of(RunData run, Set<Long> wrong, long room) {
+    static PackedOperations of(RunData run, Set<Long> wrong, long space) {
         Calls calls = run.calls();
         long tickNanos = calls.size() <= EXACT_MAX ? 1_000 : 100_000;
         String columns = columns(run, wrong, tickNanos);
         List<Integer> order = chunksByInterest(run, wrong);
         List<@Nullable String> chunks = new ArrayList<>(Collections.nCopies(order.size(), null));
-        long left = room;
+        long left = space;
         for (int number : order) {
             String chunk = chunk(calls, number);
             left -= chunk.length();

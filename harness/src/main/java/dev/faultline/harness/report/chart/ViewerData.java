@@ -41,7 +41,7 @@ public final class ViewerData {
         long end =
                 why.markers().stream().mapToLong(Why.Marker::at).reduce(Math.max(1_000_000_000, run.end()), Math::max);
         double loadSeconds = run.load().extend(run.test()).timeLimitSeconds();
-        StoryRecord story = run.story();
+        StoryRecord trace = run.story();
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
         data.put("startedAt", run.wallText(0));
         data.put(
@@ -69,7 +69,7 @@ public final class ViewerData {
                         .toList());
         data.put("rows", new BarRows(run, end).rows());
         data.put("charts", new LineCharts(run, end).charts());
-        data.put("trace", story == null ? null : SequenceDiagram.of(story));
+        data.put("trace", trace == null ? null : SequenceDiagram.of(trace));
         data.put("requests", requests(run));
         data.put("operations", PackedOperations.of(run, why.wrong(), VALUE_BYTES_MAX));
         return json(data);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows the probe datagrams received and sent on every directed link, which reveals the direction of a partition. */
 final class DatagramMatrix {
-    private static final int MOST_NODES = 16;
+    private static final int NODES_MAX = 16;
 
     private final FaultsRecord.Window fault;
     private final Map<?, ?> datagrams;
@@ -65,8 +65,8 @@ final class DatagramMatrix {
         } else if (counts == null) {
             html.leaf("td", "not measured", "class", "o");
         } else {
-            boolean asked = fault.traits().blocksLinks() ? counts[0] == 0 : counts[0] < counts[1];
-            boolean wrong = cut ? !asked : counts[0] < counts[1];
+            boolean asPlanned = fault.traits().blocksLinks() ? counts[0] == 0 : counts[0] < counts[1];
+            boolean wrong = cut ? !asPlanned : counts[0] < counts[1];
             html.leaf("td", counts[0] + "/" + counts[1], "class", cut ? (wrong ? "c w" : "c") : wrong ? "w" : "");
         }
     }
@@ -96,7 +96,7 @@ final class DatagramMatrix {
         }
         List<String> sorted = new ArrayList<>(nodes);
         sorted.sort(null);
-        return sorted.subList(0, Math.min(MOST_NODES, sorted.size()));
+        return sorted.subList(0, Math.min(NODES_MAX, sorted.size()));
     }
 
     private static long @Nullable [] counts(@Nullable Object link, String phase) {

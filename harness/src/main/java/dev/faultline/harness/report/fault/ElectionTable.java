@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows failure detection and election times, based on the events that nodes reported. */
 final class ElectionTable {
-    private static final int MOST_FAULTS = 40;
+    private static final int FAULTS_MAX = 40;
     private static final int NODE_CHARS = 20;
     private static final List<String> COLUMNS = List.of(
             "fault",
@@ -52,14 +52,14 @@ final class ElectionTable {
         }
         html.close().close().open("tbody");
         List<OfFault> faults = elections.faults();
-        faults.subList(0, Math.min(MOST_FAULTS, faults.size())).forEach(fault -> row(html, fault));
+        faults.subList(0, Math.min(FAULTS_MAX, faults.size())).forEach(fault -> row(html, fault));
         html.close().close();
         html.leaf(
                 "p",
                 "Suspected after: the time from the fault taking effect until a node suspected that the leader had failed. Elected after: the time from then until another node became leader. First write and availability are the same as in the table above. A suspicion is false if a node suspected another node although no fault separated them. False suspicions, out of all suspicions: "
                         + Figures.ratio(elections.falseSuspicions(), elections.suspicions()) + " in the whole run."
-                        + (faults.size() > MOST_FAULTS
-                                ? " Showing " + Figures.ratio(MOST_FAULTS, faults.size()) + " faults."
+                        + (faults.size() > FAULTS_MAX
+                                ? " Showing " + Figures.ratio(FAULTS_MAX, faults.size()) + " faults."
                                 : ""),
                 "class",
                 "q small");

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** A card for each fault: what it did, how clients fared, and the measurements that prove it. */
 public final class FaultCards {
-    private static final int MOST_FAULTS = 60;
-    private static final int MOST_LATER_UNPROVED = 10;
+    private static final int FAULTS_MAX = 60;
+    private static final int LATER_UNPROVED_MAX = 10;
 
     private final RunData run;
     private final List<FaultSpan> faults;
@@ -46,15 +46,15 @@ public final class FaultCards {
                                 : ""));
         // Among hundreds of faults, an unproved one is what the reader looks for.
         List<FaultSpan> shown = Stream.concat(
-                        faults.stream().limit(MOST_FAULTS),
+                        faults.stream().limit(FAULTS_MAX),
                         faults.stream()
-                                .skip(MOST_FAULTS)
+                                .skip(FAULTS_MAX)
                                 .filter(f -> !f.proved())
-                                .limit(MOST_LATER_UNPROVED))
+                                .limit(LATER_UNPROVED_MAX))
                 .toList();
         ProofMeasurements measurements = new ProofMeasurements(run);
         shown.forEach(span -> card(html, span, measurements));
-        if (faults.size() > MOST_FAULTS) {
+        if (faults.size() > FAULTS_MAX) {
             html.leaf(
                     "p",
                     "Showing " + Figures.ratio(shown.size(), faults.size()) + " faults; the others are in faults.json.",

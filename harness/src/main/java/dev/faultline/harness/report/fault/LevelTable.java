@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares consistency levels, if the clients of one run requested different ones. */
 public final class LevelTable {
-    private static final int MOST_LEVELS = 20;
+    private static final int LEVELS_MAX = 20;
 
     private final List<LevelFigures> levels;
 
     private final Map<String, Uptime> availability;
 
     /** Whether the workload's model was checked for each level. */
-    private final boolean judged;
+    private final boolean checked;
 
     public LevelTable(RunData run) {
         this.levels = run.metrics().levels();
         AvailabilityFigures figures = run.metrics().availability();
         this.availability = figures == null ? Map.of() : figures.levels();
-        this.judged = levels.stream().anyMatch(level -> level.model() != null);
+        this.checked = levels.stream().anyMatch(level -> level.model() != null);
     }
 
     void draw(Html html) {
@@ -39,16 +39,16 @@ public final class LevelTable {
         for (String column : List.of("availability", "reads served", "read p99", "writes served", "write p99")) {
             html.leaf("th", column, "class", "n");
         }
-        if (judged) {
+        if (checked) {
             html.leaf("th", "consistency of reads");
         }
         html.close().close().open("tbody");
-        levels.stream().limit(MOST_LEVELS).forEach(level -> row(html, level));
+        levels.stream().limit(LEVELS_MAX).forEach(level -> row(html, level));
         html.close().close();
         html.leaf(
                 "p",
                 "Each client used one consistency level for the whole run. Availability is the share of time in which clients were served within the --slow-after limit (normally 1 s); p99 is the 99th percentile latency of successful operations."
-                        + (judged
+                        + (checked
                                 ? " The reads of each level are checked against all writes, ignoring the reads of other levels."
                                 : ""),
                 "class",
@@ -57,10 +57,10 @@ public final class LevelTable {
 
     /** Among the facts about the run: {@code ONE: not regular}. */
     public void facts(Html html) {
-        if (judged) {
+        if (checked) {
             html.leaf("dt", "By level").open("dd");
             levels.stream()
-                    .limit(MOST_LEVELS)
+                    .limit(LEVELS_MAX)
                     .filter(level -> level.model() != null)
                     .forEach(level -> {
                         String model = Shown.cut(String.valueOf(level.model()), 60);
@@ -83,7 +83,7 @@ public final class LevelTable {
         cell(html, "read p99", millis(level.readMillis()));
         cell(html, "writes served", served(level.mutations()));
         cell(html, "write p99", millis(level.mutationMillis()));
-        if (judged) {
+        if (checked) {
             String model = level.model() == null ? Figures.DASH : Shown.cut(level.model(), 60);
             html.leaf("td", model, "class", model.startsWith("not ") ? "bad" : "", "data-l", "consistency of reads");
         }

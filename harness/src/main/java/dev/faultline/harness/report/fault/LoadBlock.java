@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows how evenly the nodes shared the submitted tasks, and how soon a failed node's tasks were taken over. */
 public final class LoadBlock {
-    private static final int MOST_NODES = 100;
-    private static final int MOST_TAKEOVERS = 60;
+    private static final int NODES_MAX = 100;
+    private static final int TAKEOVERS_MAX = 60;
     private static final int NODE_CHARS = 20;
 
     private final RunData run;
@@ -39,8 +39,8 @@ public final class LoadBlock {
 
     private String sentence() {
         Double fairness = load.fairness();
-        Double most = load.maxOverMean();
-        if (fairness == null || most == null) {
+        Double max = load.maxOverMean();
+        if (fairness == null || max == null) {
             return "No task was seen to finish.";
         }
         String balance = run.test().options().get("balance");
@@ -50,12 +50,11 @@ public final class LoadBlock {
                         "Jain's fairness index is %.2f (1 means equal shares, %.2f means that one node did everything). The busiest node ran %.2f times the average number of tasks.",
                         fairness,
                         1.0 / load.done().size(),
-                        most);
+                        max);
     }
 
     private void shares(Html html) {
-        long most =
-                load.done().values().stream().mapToLong(tasks -> tasks).max().orElse(0);
+        long max = load.done().values().stream().mapToLong(tasks -> tasks).max().orElse(0);
         long all = load.done().values().stream().mapToLong(tasks -> tasks).sum();
         html.open("table", "class", "ld").open("thead").open("tr").leaf("th", "node");
         html.leaf("th", "tasks done", "class", "n")
@@ -63,10 +62,10 @@ public final class LoadBlock {
                 .close()
                 .close()
                 .open("tbody");
-        load.done().entrySet().stream().limit(MOST_NODES).forEach(each -> {
+        load.done().entrySet().stream().limit(NODES_MAX).forEach(each -> {
             html.open("tr").leaf("td", run.name(each.getKey(), NODE_CHARS));
             html.leaf("td", Figures.ratio(each.getValue(), all), "class", "n").open("td", "aria-hidden", "true");
-            double share = most == 0 ? 0 : 100.0 * each.getValue() / most;
+            double share = max == 0 ? 0 : 100.0 * each.getValue() / max;
             html.leaf("i", "", "style", "width:" + Figures.percent(share))
                     .close()
                     .close();
@@ -86,15 +85,15 @@ public final class LoadBlock {
                 .leaf("th", "node");
         html.leaf("th", "tasks taken over", "class", "n").leaf("th", "first takeover after", "class", "n");
         html.leaf("th", "last takeover after", "class", "n").close().close().open("tbody");
-        load.takeovers().stream().limit(MOST_TAKEOVERS).forEach(taken -> row(html, taken));
+        load.takeovers().stream().limit(TAKEOVERS_MAX).forEach(taken -> row(html, taken));
         html.close().close();
         html.leaf(
                 "p",
                 "Each duration in the table counts from the moment when the fault took effect. Measuring stops at the next fault. A dash means that the node had no unfinished task or was still reachable."
-                        + (load.takeovers().size() > MOST_TAKEOVERS
+                        + (load.takeovers().size() > TAKEOVERS_MAX
                                 ? " Showing "
                                         + Figures.ratio(
-                                                MOST_TAKEOVERS, load.takeovers().size()) + "."
+                                                TAKEOVERS_MAX, load.takeovers().size()) + "."
                                 : ""),
                 "class",
                 "q small");

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Lists the objectives with their measured values. */
 public final class ObjectiveTable {
-    private static final int MOST = 20;
+    private static final int ROWS_MAX = 20;
     private static final int SENTENCE_CHARS = 300;
 
     private final RunData run;
@@ -31,14 +31,14 @@ public final class ObjectiveTable {
                 .leaf("th", "explanation")
                 .leaf("th", "verdict");
         html.close().close().open("tbody");
-        for (Outcome objective : objectives.subList(0, Math.min(MOST, objectives.size()))) {
+        for (Outcome objective : objectives.subList(0, Math.min(ROWS_MAX, objectives.size()))) {
             VerdictSign sign = VerdictSign.of(objective.verdict());
             html.open("tr")
                     .open("td", "data-l", "objective")
                     .leaf("b", Shown.value(objective.objective()))
                     .close();
             html.leaf("td", measured(objective), "class", "n", "data-l", "measured");
-            html.leaf("td", said(objective), "data-l", "explanation");
+            html.leaf("td", describe(objective), "data-l", "explanation");
             html.leaf("td", sign.glyph() + " " + word(sign), "class", sign.cssClass(), "data-l", "verdict")
                     .close();
         }
@@ -52,7 +52,7 @@ public final class ObjectiveTable {
             return;
         }
         html.leaf("dt", "Objectives").open("dd");
-        for (Outcome objective : objectives.subList(0, Math.min(MOST, objectives.size()))) {
+        for (Outcome objective : objectives.subList(0, Math.min(ROWS_MAX, objectives.size()))) {
             VerdictSign sign = VerdictSign.of(objective.verdict());
             html.open("div")
                     .leaf("span", sign.glyph() + " " + Shown.value(objective.objective()), "class", sign.cssClass())
@@ -75,7 +75,7 @@ public final class ObjectiveTable {
     }
 
     /** Removes the objective's name from the sentence, since the row already shows it. */
-    private static String said(Outcome objective) {
+    private static String describe(Outcome objective) {
         String sentence = objective.sentence();
         int colon = sentence.indexOf(": ");
         return Shown.cut(colon < 0 ? sentence : sentence.substring(colon + 2), SENTENCE_CHARS);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The section on each fault's impact on clients and on the cluster's recovery. */
 public final class RecoveryBlock {
-    private static final int MOST_FAULTS = 40;
+    private static final int FAULTS_MAX = 40;
     private static final int WORST = 5;
     private static final int LEADER = 2;
     private static final String NOT_MEASURED = "not measured";
@@ -74,15 +74,16 @@ public final class RecoveryBlock {
             return faults.isEmpty() ? "No fault was injected." : "Recovery was not measured.";
         }
         String detail = Shown.cut(recovery.detail(), 300).replaceFirst("[^.]$", "$0.");
-        String asked = " The system counts as healthy when " + Shown.cut(recovery.criterion(), 200) + "."
+        String criterion = " The system counts as healthy when " + Shown.cut(recovery.criterion(), 200) + "."
                 + (recovery.recoveredAt() == null ? " " + detail : "");
         return recovery.recoveredAt() == null
                 ? "The system did not recover within "
                         + Figures.number(run.test().recoveryTimeSeconds()) + " s of the last heal at "
-                        + Figures.momentWithUnit(recovery.healedAt()) + "." + asked
+                        + Figures.momentWithUnit(recovery.healedAt()) + "." + criterion
                 : "The last fault was healed at " + Figures.momentWithUnit(recovery.healedAt())
                         + ", and the system was healthy again "
-                        + Figures.duration(took(run, recovery.recoveredAt() - recovery.healedAt())) + " later." + asked;
+                        + Figures.duration(took(run, recovery.recoveredAt() - recovery.healedAt())) + " later."
+                        + criterion;
     }
 
     /** The first health check follows the load, so clients may have seen the recovery earlier. */
@@ -136,7 +137,7 @@ public final class RecoveryBlock {
                 .map(FaultFigures::fault)
                 .collect(Collectors.toSet());
         return IntStream.range(0, episodes.size())
-                .filter(i -> i < MOST_FAULTS || worst.contains(episodes.get(i).name()))
+                .filter(i -> i < FAULTS_MAX || worst.contains(episodes.get(i).name()))
                 .mapToObj(episodes::get)
                 .toList();
     }
@@ -200,7 +201,7 @@ public final class RecoveryBlock {
     }
 
     private void terms(Html html) {
-        if (episodes.size() > MOST_FAULTS) {
+        if (episodes.size() > FAULTS_MAX) {
             html.leaf(
                     "p",
                     "Showing " + Figures.ratio(shown().size(), episodes.size())

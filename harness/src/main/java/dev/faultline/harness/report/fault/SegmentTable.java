@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Which faults were active at the same time, and which nodes they left in a majority. */
 final class SegmentTable {
-    private static final int MOST_ROWS = 60;
+    private static final int ROWS_MAX = 60;
 
     private final List<Segment> overlaps;
     private final ServiceNames names;
@@ -35,15 +35,15 @@ final class SegmentTable {
         html.open("table", "class", "stackable").open("thead").open("tr");
         columns.forEach(column -> html.leaf("th", column));
         html.close().close().open("tbody");
-        overlaps.stream().limit(MOST_ROWS).forEach(segment -> row(html, segment));
+        overlaps.stream().limit(ROWS_MAX).forEach(segment -> row(html, segment));
         html.close().close();
         html.leaf(
                 "p",
                 "While the active faults together leave no "
                         + (names.groups().isEmpty() ? "majority" : "working entry node")
                         + ", the system is not expected to serve."
-                        + (overlaps.size() > MOST_ROWS
-                                ? " Showing " + Figures.ratio(MOST_ROWS, overlaps.size()) + " overlaps."
+                        + (overlaps.size() > ROWS_MAX
+                                ? " Showing " + Figures.ratio(ROWS_MAX, overlaps.size()) + " overlaps."
                                 : ""),
                 "class",
                 "q small");

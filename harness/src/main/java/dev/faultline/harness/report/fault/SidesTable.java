@@ -19,21 +19,22 @@ import org.jspecify.annotations.Nullable;
  * Shows what each side of a proved partition served, whether that was consistent, and how soon the cluster recovered.
  */
 final class SidesTable {
-    private static final int MOST_FAULTS = 20;
+    private static final int FAULTS_MAX = 20;
 
     /** The number of partitions that start expanded. */
     private static final int OPEN = 2;
 
-    private static final int MOST_ROWS = 24;
+    private static final int ROWS_MAX = 24;
     private static final int NODES_CHARS = 80;
     private static final List<String> COUNTS = List.of("sent", "served", "refused", "unknown");
 
     private final RunData run;
-    private final List<FaultSpan> parted;
+    private final List<FaultSpan> partitions;
 
     SidesTable(RunData run, List<FaultSpan> faults) {
         this.run = run;
-        this.parted = faults.stream().filter(fault -> !sides(fault).isEmpty()).toList();
+        this.partitions =
+                faults.stream().filter(fault -> !sides(fault).isEmpty()).toList();
     }
 
     private List<Side> sides(FaultSpan fault) {
@@ -47,22 +48,22 @@ final class SidesTable {
     }
 
     void draw(Html html) {
-        if (parted.isEmpty()) {
+        if (partitions.isEmpty()) {
             return;
         }
         html.leaf("h3", "What each side of a partition served");
-        for (int i = 0; i < Math.min(MOST_FAULTS, parted.size()); i++) {
-            partition(html.open("div", "data-faults", parted.get(i).fault().name()), parted.get(i), i < OPEN);
+        for (int i = 0; i < Math.min(FAULTS_MAX, partitions.size()); i++) {
+            partition(html.open("div", "data-faults", partitions.get(i).fault().name()), partitions.get(i), i < OPEN);
             html.close();
         }
         html.leaf(
                 "p",
                 "Availability is the share of time in which the side served its clients within the time limit set by --slow-after (normally 1 s). The rows count operations that began and ended while the partition was proved to be active. A client that is stuck waiting for an answer therefore adds few operations to the counts. Served: the operation succeeded or got an ordinary negative answer, such as a conflict abort. Refused: it definitely did not happen. Unknown: it may have happened. If the whole history satisfies the consistency model, so does each side. Otherwise Faultline checked each side separately: the reads of that side against the writes of all sides. It did not check whether a side satisfies a weaker consistency model."
-                        + (parted.stream().anyMatch(fault -> copies(fault) != null)
+                        + (partitions.stream().anyMatch(fault -> copies(fault) != null)
                                 ? " Replicas count as in agreement once every pair of separated nodes has finished anti-entropy repair; they may have agreed earlier."
                                 : "")
-                        + (parted.size() > MOST_FAULTS
-                                ? " Showing " + Figures.ratio(MOST_FAULTS, parted.size()) + " partitions."
+                        + (partitions.size() > FAULTS_MAX
+                                ? " Showing " + Figures.ratio(FAULTS_MAX, partitions.size()) + " partitions."
                                 : ""),
                 "class",
                 "q small");
@@ -120,8 +121,8 @@ final class SidesTable {
             html.text(": ").leaf("span", model, "class", model.startsWith("not ") ? "bad" : "");
         }
         html.close().close();
-        List<Asked> asked = asked(fault, side);
-        for (Asked each : asked.subList(0, Math.min(MOST_ROWS, asked.size()))) {
+        List<Asked> counts = requestCounts(fault, side);
+        for (Asked each : counts.subList(0, Math.min(ROWS_MAX, counts.size()))) {
             Replies replies = each.replies();
             html.open("tr").open("td").text(Shown.cut(each.function(), 30));
             if (each.level() != null) {
@@ -134,7 +135,7 @@ final class SidesTable {
             count(html, replies.indeterminate());
             html.close();
         }
-        if (asked.isEmpty()) {
+        if (counts.isEmpty()) {
             served(html, "reads", side.reads());
             served(html, "writes", side.mutations());
         }
@@ -155,7 +156,7 @@ final class SidesTable {
                 .close();
     }
 
-    private List<Asked> asked(FaultSpan fault, Side side) {
+    private List<Asked> requestCounts(FaultSpan fault, Side side) {
         PartitionFigures figures = run.metrics().partition(fault.fault().name());
         return figures == null
                 ? List.of()

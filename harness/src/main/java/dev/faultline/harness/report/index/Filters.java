@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * class. The script adds text search and stores the choices in the URL.
  */
 final class Filters {
-    private static final int MOST_CHOICES = 100;
+    private static final int CHOICES_MAX = 100;
     private static final String NOT_EXPECTED = "not expected";
 
     private final Map<String, Integer> systems;
@@ -40,7 +40,7 @@ final class Filters {
 
     private static Map<String, Integer> numbered(SortedSet<String> names) {
         Map<String, Integer> numbers = new TreeMap<>();
-        names.stream().filter(n -> !n.isEmpty()).limit(MOST_CHOICES).forEach(n -> numbers.put(n, numbers.size()));
+        names.stream().filter(n -> !n.isEmpty()).limit(CHOICES_MAX).forEach(n -> numbers.put(n, numbers.size()));
         return numbers;
     }
 

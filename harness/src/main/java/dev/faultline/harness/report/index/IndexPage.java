@@ -90,7 +90,7 @@ record IndexPage(
         if (state == RunState.VALID) {
             return surprises == 0 ? "" : " (" + Figures.count(surprises) + " not expected)";
         }
-        boolean some = state.judged() && count > surprises;
+        boolean some = state.hasVerdict() && count > surprises;
         return some ? " (" + Figures.count(count - surprises) + " expected)" : "";
     }
 

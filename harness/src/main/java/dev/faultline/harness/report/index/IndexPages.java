@@ -16,19 +16,19 @@ import java.util.TreeMap;
 /** Puts the newest runs on one page, and older runs on monthly pages. */
 public final class IndexPages {
     /** This limit keeps a page below 30,000 elements. */
-    static final int MOST_ROWS = 1000;
+    static final int ROWS_MAX = 1000;
 
     /** The size limit for the rows of one page, in UTF-8. */
-    static final int MOST_BYTES = 1_600_000;
+    static final int BYTES_MAX = 1_600_000;
 
-    private static final int MOST_PINNED = 50;
+    private static final int PINNED_MAX = 50;
 
     private IndexPages() {}
 
     /** Every page by its file name. */
     public static Map<String, String> of(List<IndexedRun> runs, TestHistory history, Instant now, boolean served) {
         List<IndexedRun> pinned =
-                runs.stream().filter(IndexedRun::unexpected).limit(MOST_PINNED).toList();
+                runs.stream().filter(IndexedRun::unexpected).limit(PINNED_MAX).toList();
         Set<IndexedRun> left = new LinkedHashSet<>(runs);
         left.removeAll(new LinkedHashSet<>(pinned));
         List<IndexedRun> rest = List.copyOf(left);
@@ -90,9 +90,9 @@ public final class IndexPages {
     private static int fitting(List<IndexedRun> runs, int usedBytes, int usedRows, Filters widest) {
         int bytes = usedBytes;
         int some = 0;
-        while (some < runs.size() && usedRows + some < MOST_ROWS) {
+        while (some < runs.size() && usedRows + some < ROWS_MAX) {
             bytes += bytes(runs.get(some), widest);
-            if (bytes > MOST_BYTES) {
+            if (bytes > BYTES_MAX) {
                 break;
             }
             some++;

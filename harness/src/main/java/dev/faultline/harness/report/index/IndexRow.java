@@ -22,7 +22,7 @@ final class IndexRow {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final int NAME_CHARS = 40;
     private static final int TEST_CHARS = 240;
-    private static final int MOST_KINDS = 12;
+    private static final int KINDS_MAX = 12;
 
     private IndexRow() {}
 
@@ -78,9 +78,9 @@ final class IndexRow {
     private static void faults(Html html, IndexedRun run) {
         html.open("td", "data-l", "faults", "class", "fs").open("span");
         if (run.faults().isEmpty()) {
-            html.text(run.state().judged() ? "none" : Figures.DASH);
+            html.text(run.state().hasVerdict() ? "none" : Figures.DASH);
         }
-        run.faults().entrySet().stream().limit(MOST_KINDS).forEach(e -> {
+        run.faults().entrySet().stream().limit(KINDS_MAX).forEach(e -> {
             String times = e.getValue() == 1 ? "" : " ×\u00a0" + e.getValue();
             html.leaf("span", Shown.cut(e.getKey(), NAME_CHARS) + times, "class", "ft")
                     .text(" ");

@@ -100,11 +100,11 @@ record IndexedRun(
 
     /** Whether the verdict is unexpected, which includes a pass where a failure was expected. */
     boolean unexpected() {
-        return state.judged() && !asExpected() && hunt == null;
+        return state.hasVerdict() && !asExpected() && hunt == null;
     }
 
     boolean expectedFailure() {
-        return state.judged() && state != RunState.VALID && asExpected();
+        return state.hasVerdict() && state != RunState.VALID && asExpected();
     }
 
     private boolean asExpected() {

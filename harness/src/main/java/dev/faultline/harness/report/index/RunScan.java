@@ -115,7 +115,7 @@ public final class RunScan {
                 return hunt(folder);
             }
             if (!Files.exists(folder.test())) {
-                return modifiedLately(path)
+                return isRecent(path)
                         ? unread(
                                 path,
                                 null,
@@ -181,7 +181,7 @@ public final class RunScan {
         RunState state = RunState.of(VerdictSign.of(hunt.verdict()));
         if (state == RunState.UNKNOWN
                 && Files.exists(folder.path().resolve("unfinished"))
-                && (modifiedLately(file) || written(folder))) {
+                && (isRecent(file) || written(folder))) {
             state = RunState.RUNNING;
         }
         Map<String, Integer> faults = new TreeMap<>(hunt.faultsProved());
@@ -285,10 +285,10 @@ public final class RunScan {
 
     /** Whether the run may still be in progress. The log and the history are the files that it writes last. */
     private boolean written(RunFolder folder) {
-        return Stream.of(folder.history(), folder.log(), folder.test()).anyMatch(this::modifiedLately);
+        return Stream.of(folder.history(), folder.log(), folder.test()).anyMatch(this::isRecent);
     }
 
-    private boolean modifiedLately(Path file) {
+    private boolean isRecent(Path file) {
         return Duration.between(modified(file), now).compareTo(STILL_WRITTEN) < 0;
     }
 

@@ -31,7 +31,7 @@ enum RunState {
         };
     }
 
-    boolean judged() {
+    boolean hasVerdict() {
         return this == VALID || this == INVALID || this == UNKNOWN;
     }
 

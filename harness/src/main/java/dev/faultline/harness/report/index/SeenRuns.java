@@ -31,7 +31,7 @@ public final class SeenRuns {
             return seen.run();
         }
         IndexedRun run = read.apply(folder);
-        if (run.state().judged() && modified.plus(GRAIN).isBefore(now)) {
+        if (run.state().hasVerdict() && modified.plus(GRAIN).isBefore(now)) {
             runs.put(folder, new Seen(modified, run));
         }
         return run;

@@ -34,15 +34,15 @@ final class Trend {
                 : KeyMetric.print(metric, values.lastEntry().getValue());
         html.open("div", "class", "trend", "data-l", metric.word()).leaf("b", newest);
         if (values.size() > 1) {
-            double most = Collections.max(values.values());
+            double max = Collections.max(values.values());
             List<String> points = new ArrayList<>();
             values.forEach((night, value) -> points.add(
-                    100 * night / (nights.size() - 1) + " " + Math.round(100 - (most == 0 ? 0 : 100 * value / most))));
+                    100 * night / (nights.size() - 1) + " " + Math.round(100 - (max == 0 ? 0 : 100 * value / max))));
             html.open("svg", "viewBox", "0 0 100 100", "preserveAspectRatio", "none", "aria-hidden", "true")
                     .empty("path", "d", "M" + String.join("L", points))
                     .empty("path", "class", "points", "d", "M" + String.join("h0M", points) + "h0")
                     .close();
-            double worst = metric == Figure.AVAILABILITY ? Collections.min(values.values()) : most;
+            double worst = metric == Figure.AVAILABILITY ? Collections.min(values.values()) : max;
             html.leaf("small", "worst " + KeyMetric.print(metric, worst));
         }
         html.close();

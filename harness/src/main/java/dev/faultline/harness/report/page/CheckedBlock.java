@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** For a run without a violation, shows what was checked and how much load each fault met. */
 final class CheckedBlock {
-    private static final int MOST_FAULTS = 20;
+    private static final int FAULTS_MAX = 20;
 
     /** What the checks of every run look for; the workload's checker explains itself. */
     private static final Map<String, String> PURPOSES = Map.of(
@@ -35,11 +35,11 @@ final class CheckedBlock {
         if (!found.sentence().isBlank()) {
             return found.sentence();
         }
-        String looked = found.details().entrySet().stream()
+        String counts = found.details().entrySet().stream()
                 .filter(e -> e.getValue() instanceof Number || e.getValue() instanceof String)
                 .map(e -> e.getKey() + ": " + e.getValue())
                 .collect(Collectors.joining(", "));
-        return looked.isEmpty() ? "no violation found" : looked;
+        return counts.isEmpty() ? "no violation found" : counts;
     }
 
     void draw(Html html) {
@@ -74,7 +74,7 @@ final class CheckedBlock {
                             "verdict")
                     .close();
         });
-        for (FaultSpan span : faults.subList(0, Math.min(MOST_FAULTS, faults.size()))) {
+        for (FaultSpan span : faults.subList(0, Math.min(FAULTS_MAX, faults.size()))) {
             FaultImpact impact = FaultImpact.of(run, span);
             html.open("tr")
                     .open("td", "data-l", "fault")

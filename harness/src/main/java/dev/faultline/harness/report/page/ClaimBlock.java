@@ -52,7 +52,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
                     "id",
                     "claim-" + claim.code(),
                     "class",
-                    "claim " + look(claim),
+                    "claim " + style(claim),
                     "href",
                     topic(claim).anchor()));
             if (periods.size() == 1 && !periods.get(0).equals(new Period(0, end))) {
@@ -110,7 +110,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
     }
 
     private static void link(Html html, ClaimRecord claim, String text) {
-        mark(html.open("a", "href", "#claim-" + claim.code(), "class", look(claim)), claim)
+        mark(html.open("a", "href", "#claim-" + claim.code(), "class", style(claim)), claim)
                 .text(text)
                 .close();
     }
@@ -161,7 +161,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
                         .collect(Collectors.joining(", ", " Seen to fail after a control: ", "."));
     }
 
-    private static String look(ClaimRecord claim) {
+    private static String style(ClaimRecord claim) {
         return switch (claim.state()) {
             case SHOWN -> "valid";
             case VIOLATED -> "invalid";
@@ -173,7 +173,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
     private static Html mark(Html html, ClaimRecord claim) {
         String glyph = claim.state() == State.NOT_CHECKED
                 ? Figures.DASH
-                : VerdictSign.of(look(claim)).glyph();
+                : VerdictSign.of(style(claim)).glyph();
         return html.leaf("i", glyph, "class", "claim-mark", "aria-hidden", "true");
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 
 /** The details section. Each part is collapsed, with its main fact in the summary line. */
 final class DetailsBlock {
-    private static final int MOST_KEYS = 100;
+    private static final int KEYS_MAX = 100;
 
     private final RunData run;
 
@@ -82,9 +82,9 @@ final class DetailsBlock {
         }
         html.leaf("th", "violation").close().close().open("tbody");
         int shown = 0;
-        for (int k = 0; k < keys && shown < MOST_KEYS; k++) {
+        for (int k = 0; k < keys && shown < KEYS_MAX; k++) {
             String name = calls.keys().get(k);
-            if (keys > MOST_KEYS && !bad.isEmpty() && !bad.contains(name)) {
+            if (keys > KEYS_MAX && !bad.isEmpty() && !bad.contains(name)) {
                 continue;
             }
             shown++;

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Counts the errors of unsuccessful calls, most frequent first. Errors that differ only in numbers are grouped. */
 final class ErrorCounts {
-    private static final int MOST = 20;
+    private static final int ROWS_MAX = 20;
 
     private final Map<String, long[]> byKind = new LinkedHashMap<>();
     private final Map<String, String> examples = new HashMap<>();
@@ -47,14 +47,18 @@ final class ErrorCounts {
         KeyValues values = new KeyValues();
         byKind.entrySet().stream()
                 .sorted(Comparator.comparingLong(e -> -unsuccessful(e.getValue())))
-                .limit(MOST)
+                .limit(ROWS_MAX)
                 .forEach(e -> values.add(
                         e.getKey(),
                         Figures.count(e.getValue()[Outcome.FAIL.ordinal()]) + " fail, "
                                 + Figures.count(e.getValue()[Outcome.INFO.ordinal()]) + " info"));
         values.draw(html);
-        if (kinds() > MOST) {
-            html.leaf("p", "Showing the most frequent " + Figures.ratio(MOST, kinds()) + " kinds.", "class", "q small");
+        if (kinds() > ROWS_MAX) {
+            html.leaf(
+                    "p",
+                    "Showing the most frequent " + Figures.ratio(ROWS_MAX, kinds()) + " kinds.",
+                    "class",
+                    "q small");
         }
     }
 

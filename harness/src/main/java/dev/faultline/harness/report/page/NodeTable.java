@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Shows the mean and maximum of each sampled metric by node. */
 final class NodeTable {
-    private static final int MOST_NODES = 12;
+    private static final int NODES_MAX = 12;
 
     private final RunData run;
 
@@ -20,7 +20,7 @@ final class NodeTable {
 
     void draw(Html html) {
         List<String> nodes =
-                run.nodes().subList(0, Math.min(MOST_NODES, run.nodes().size()));
+                run.nodes().subList(0, Math.min(NODES_MAX, run.nodes().size()));
         html.leaf(
                 "p", "Faultline sampled each node about once a second. Each cell shows mean / maximum.", "class", "q");
         html.open("div", "class", "scroll")

@@ -93,7 +93,7 @@ public final class Page {
         return end();
     }
 
-    private void begin(String state, String icon, String look, Block.Drawing header) {
+    private void begin(String state, String icon, String style, Block.Drawing header) {
         html.verbatim("<!DOCTYPE html>\n").open("html", "lang", "en");
         PageHead.draw(
                 html,
@@ -101,7 +101,7 @@ public final class Page {
                 icon,
                 ViewerAssets.SCRIPT,
                 ViewerAssets.STYLES);
-        html.open("body", "class", look)
+        html.open("body", "class", style)
                 .open("script")
                 .verbatim(ViewerAssets.SCRIPT)
                 .close();
@@ -116,8 +116,8 @@ public final class Page {
         pane("operations", "Operations", List.of());
         pane("logs", "Logs", List.of(new Block("logs", "Logs", new LogBlock(run, faults, why.markers())::draw)));
         Optional.ofNullable(run.story())
-                .ifPresent(story ->
-                        pane("trace", "Trace", List.of(new Block("story", "Trace", new StoryBlock(story)::draw))));
+                .ifPresent(trace ->
+                        pane("trace", "Trace", List.of(new Block("story", "Trace", new StoryBlock(trace)::draw))));
         pane("faults", "Faults", ofFaults);
         pane("metrics", "Metrics", ofMetrics);
     }

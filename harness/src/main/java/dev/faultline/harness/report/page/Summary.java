@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class Summary {
     private static final int NAME_CHARS = 40;
-    private static final int MOST_KINDS = 4;
+    private static final int KINDS_MAX = 4;
 
     /** The kinds of fault whose names do not explain themselves. */
     private static final Map<String, String> FAULTS = Map.of(
@@ -113,7 +113,7 @@ final class Summary {
         }
         Map<String, Long> kinds = faults.stream()
                 .collect(Collectors.groupingBy(FaultsRecord.Window::kind, TreeMap::new, Collectors.counting()));
-        String named = kinds.size() > MOST_KINDS
+        String named = kinds.size() > KINDS_MAX
                 ? " of " + kinds.size() + " kinds"
                 : kinds.keySet().stream()
                         .map(kind -> FAULTS.getOrDefault(kind, Shown.cut(kind, NAME_CHARS)))

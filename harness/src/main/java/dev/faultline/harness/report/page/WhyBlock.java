@@ -69,10 +69,10 @@ record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
         Map<String, List<Reason>> byRemedy = causes.stream()
                 .limit(CAUSES_MAX)
                 .collect(Collectors.groupingBy(Reason::remedy, LinkedHashMap::new, Collectors.toList()));
-        byRemedy.forEach((remedy, alike) -> {
+        byRemedy.forEach((remedy, group) -> {
             html.open("li");
-            Summary.title(alike.get(0)).ifPresent(title -> html.leaf("b", Prose.sentence(title)));
-            alike.forEach(cause -> html.leaf("p", Shown.cut(Prose.sentence(cause.sentence()), 800), "class", "q"));
+            Summary.title(group.get(0)).ifPresent(title -> html.leaf("b", Prose.sentence(title)));
+            group.forEach(cause -> html.leaf("p", Shown.cut(Prose.sentence(cause.sentence()), 800), "class", "q"));
             html.open("p", remedy.equals(causes.get(0).remedy()) ? new String[] {"id", "advice"} : new String[0]);
             html.leaf("b", "What to do: ").text(remedy).close().close();
         });

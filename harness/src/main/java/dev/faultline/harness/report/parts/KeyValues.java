@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** A list of names with their values. */
 public final class KeyValues {
-    private static final int MOST = 80;
+    private static final int ROWS_MAX = 80;
     private static final int VALUE_CHARS = 300;
 
     private final List<Map.Entry<String, String>> entries = new ArrayList<>();
@@ -28,14 +28,14 @@ public final class KeyValues {
             return;
         }
         html.open("div", "class", "kv");
-        for (Map.Entry<String, String> entry : entries.subList(0, Math.min(MOST, entries.size()))) {
+        for (Map.Entry<String, String> entry : entries.subList(0, Math.min(ROWS_MAX, entries.size()))) {
             html.open("div").leaf("span", Shown.value(entry.getKey()));
             html.leaf("span", Shown.cut(entry.getValue(), VALUE_CHARS), "class", "m")
                     .close();
         }
         html.close();
-        if (entries.size() > MOST) {
-            html.leaf("p", "Showing " + Figures.ratio(MOST, entries.size()) + " entries.", "class", "q small");
+        if (entries.size() > ROWS_MAX) {
+            html.leaf("p", "Showing " + Figures.ratio(ROWS_MAX, entries.size()) + " entries.", "class", "q small");
         }
     }
 }

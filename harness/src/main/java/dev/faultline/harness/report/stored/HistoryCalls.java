@@ -36,10 +36,11 @@ public final class HistoryCalls {
      */
     public static Calls of(History history, List<String> reads) {
         List<Operation> operations = history.operations();
-        HistoryCalls maker = new HistoryCalls(keyed(operations), reads.isEmpty() ? Call::readsByName : reads::contains);
+        HistoryCalls converter =
+                new HistoryCalls(keyed(operations), reads.isEmpty() ? Call::readsByName : reads::contains);
         Calls calls = new Calls();
         for (Operation operation : operations) {
-            calls.add(maker.call(operation));
+            calls.add(converter.call(operation));
         }
         return calls;
     }
@@ -53,8 +54,8 @@ public final class HistoryCalls {
     private Call call(Operation o) {
         Object value = o.value() == null && o.isOk() && keyed ? o.argument() : o.value();
         Object key = null;
-        if (keyed && o.argument() instanceof List<?> asked) {
-            key = asked.get(0);
+        if (keyed && o.argument() instanceof List<?> request) {
+            key = request.get(0);
             value = value instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : value;
         }
         long invoked = time(o.invokedAt(), o.invokedRank());

@@ -153,7 +153,7 @@ final class LogSelection {
         quotas.addAll(moments.values());
         quotas.add(rest);
         Set<LogLine> chosen = new HashSet<>();
-        int room = PAGE_BYTES;
+        int space = PAGE_BYTES;
         for (LogLine line : quotas.stream().flatMap(Quota::lines).distinct().toList()) {
             int bytes = ROW_BYTES
                     + new Html()
@@ -161,8 +161,8 @@ final class LogSelection {
                             .toString()
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
-            if (bytes <= room) {
-                room -= bytes;
+            if (bytes <= space) {
+                space -= bytes;
                 chosen.add(line);
             }
         }
@@ -190,11 +190,11 @@ final class LogSelection {
         private final Map<Long, Kept> byKind = new HashMap<>();
         private final NavigableSet<Kept> kept =
                 new TreeSet<>(Comparator.comparingLong(Kept::score).thenComparingLong(Kept::order));
-        private long room;
+        private long space;
 
         Quota(int size) {
             this.size = size;
-            this.room = LogReader.ENTRY_CHARS + 2_000L * size;
+            this.space = LogReader.ENTRY_CHARS + 2_000L * size;
         }
 
         void offer(LogLine line, long kind, long score, long order) {
@@ -208,8 +208,8 @@ final class LogSelection {
             Kept added = new Kept(line, kind, score, order);
             kept.add(added);
             byKind.put(kind, added);
-            room -= line.text().length();
-            while (room < 0) {
+            space -= line.text().length();
+            while (space < 0) {
                 remove(kept.last());
             }
         }
@@ -217,7 +217,7 @@ final class LogSelection {
         private void remove(Kept one) {
             kept.remove(one);
             byKind.remove(one.kind());
-            room += one.line().text().length();
+            space += one.line().text().length();
         }
 
         Stream<LogLine> lines() {

@@ -18,7 +18,7 @@ public record RoleSpan(String role, @Nullable Long term, long earliest, long fro
     public static final String DOWN = "down";
 
     /** Runs of release 0.5 and older did not store the previous poll. Most systems were polled at this interval. */
-    private static final long USUAL_POLL_NANOS = 500_000_000;
+    private static final long DEFAULT_POLL_NANOS = 500_000_000;
 
     /** The node's roles in time order. Events have exact times, so polls count only if no node reported that it leads. */
     public static List<RoleSpan> of(RunData run, String node) {
@@ -32,7 +32,7 @@ public record RoleSpan(String role, @Nullable Long term, long earliest, long fro
             RoleChange change = changes.get(i);
             long from = Math.max(0, change.at());
             long to = i + 1 < changes.size() ? Math.min(end, changes.get(i + 1).at()) : end;
-            long earliest = Objects.requireNonNullElse(change.previousPoll(), from - USUAL_POLL_NANOS);
+            long earliest = Objects.requireNonNullElse(change.previousPoll(), from - DEFAULT_POLL_NANOS);
             if (from < to) {
                 spans.add(new RoleSpan(change.role(), change.term(), Math.max(0, earliest), from, to));
             }

@@ -61,8 +61,8 @@ public record RunData(
         return new RunData(path, test, faults, verdict, calls, excerpt, files, gaps, observed, measured, story, load);
     }
 
-    public RunData with(StoryRecord told) {
-        return new RunData(path, test, faults, verdict, calls, excerpt, files, gaps, observed, metrics, told, load);
+    public RunData with(StoryRecord trace) {
+        return new RunData(path, test, faults, verdict, calls, excerpt, files, gaps, observed, metrics, trace, load);
     }
 
     /**

@@ -138,7 +138,7 @@ public final class RunReader {
                 gaps,
                 observed(),
                 metrics,
-                story(),
+                trace(),
                 load());
         return withLogs(withoutLogs);
     }
@@ -162,7 +162,7 @@ public final class RunReader {
     }
 
     /** Only simulated runs that were replayed have one. */
-    private @Nullable StoryRecord story() {
+    private @Nullable StoryRecord trace() {
         if (Files.exists(folder.story())) {
             try {
                 return JSON.readValue(Json.known(folder.story(), StoryRecord.class), StoryRecord.class);

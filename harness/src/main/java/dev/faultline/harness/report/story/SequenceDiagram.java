@@ -33,20 +33,20 @@ public record SequenceDiagram(List<String> lanes, List<Row> rows) {
             double at, String look, String from, String to, String who, String what, String then, boolean routine) {}
 
     /** Of too many entries, routine ones are left out first and events last, starting farthest from the failure. */
-    public static SequenceDiagram of(StoryRecord story) {
-        double failure = (double) story.violatedAt().orElse(story.to());
-        Set<Entry> kept = story.entries().stream()
+    public static SequenceDiagram of(StoryRecord trace) {
+        double failure = (double) trace.violatedAt().orElse(trace.to());
+        Set<Entry> kept = trace.entries().stream()
                 .sorted(Comparator.comparing(SequenceDiagram::isRoutine)
                         .thenComparing(entry -> !entry.culprit() && !StoryLines.isCause(entry))
                         .thenComparingDouble(entry -> Math.abs(entry.at() - failure)))
                 .limit(ENTRIES_MAX)
                 .collect(Collectors.toSet());
         return new SequenceDiagram(
-                Stream.concat(Stream.of(StoryRecord.CLIENTS), story.lanes().stream())
+                Stream.concat(Stream.of(StoryRecord.CLIENTS), trace.lanes().stream())
                         .map(StoryWords::name)
                         .distinct()
                         .toList(),
-                story.entries().stream()
+                trace.entries().stream()
                         .filter(kept::contains)
                         .flatMap(SequenceDiagram::rows)
                         .sorted(Comparator.comparingDouble(Row::at))
@@ -76,11 +76,11 @@ public record SequenceDiagram(List<String> lanes, List<Row> rows) {
                 : Stream.of(begins, new Row(until / 1e9, "fault", "", "", begins.who(), "is healed", "", false));
     }
 
-    private static Row row(Entry entry, String look, String from, String to) {
+    private static Row row(Entry entry, String style, String from, String to) {
         StoryLines.Line line = StoryLines.line(StoryFold.single(entry));
         return new Row(
                 Math.round(entry.at() / 1e3) / 1e6,
-                entry.culprit() ? "violation" : look,
+                entry.culprit() ? "violation" : style,
                 StoryWords.name(from),
                 StoryWords.name(to),
                 line.who().replace(" -> ", " → "),

@@ -65,21 +65,21 @@ record StoryFold(Entry first, int count, List<String> receivers, long last, bool
     }
 
     private static void fold(Map<List<String>, List<Message>> run, List<StoryFold> folds) {
-        List<StoryFold> told = new ArrayList<>();
+        List<StoryFold> singles = new ArrayList<>();
         for (List<Message> equal : run.values()) {
             if (equal.size() < FEWEST) {
-                equal.forEach(message -> told.add(single(message)));
+                equal.forEach(message -> singles.add(single(message)));
             } else {
                 List<String> receivers =
                         equal.stream().map(Message::to).distinct().toList();
                 Message last = equal.get(equal.size() - 1);
                 boolean identical =
                         equal.stream().allMatch(message -> message.text().equals(last.text()));
-                told.add(new StoryFold(equal.get(0), equal.size(), receivers, last.sent(), identical));
+                singles.add(new StoryFold(equal.get(0), equal.size(), receivers, last.sent(), identical));
             }
         }
-        told.sort(java.util.Comparator.comparingLong(fold -> fold.first().at()));
-        folds.addAll(told);
+        singles.sort(java.util.Comparator.comparingLong(fold -> fold.first().at()));
+        folds.addAll(singles);
         run.clear();
     }
 }

@@ -18,8 +18,8 @@ import java.util.Locale;
 public final class StoryLines {
     private static final int TEXT_CHARS = 500;
     private static final int NAME_CHARS = 24;
-    private static final int MOST_WIDE = 48;
-    private static final int MOST_CAUSES = 30;
+    private static final int WIDTH_MAX = 48;
+    private static final int CAUSES_MAX = 30;
 
     private StoryLines() {}
 
@@ -35,22 +35,22 @@ public final class StoryLines {
      * Returns the lines nearest to the violation, mostly before it, with counts of the omitted lines. The last faults
      * and events before that range are included too, because they are the likely causes.
      *
-     * @param most the maximum number of trace lines, at least 1; with {@link Integer#MAX_VALUE}, only identical
+     * @param max the maximum number of trace lines, at least 1; with {@link Integer#MAX_VALUE}, only identical
      *     heartbeats share a line
      */
-    public static List<String> of(StoryRecord story, int most) {
-        if (most < 1) {
-            throw new IllegalArgumentException("most is " + most + ", but must be at least 1");
+    public static List<String> of(StoryRecord trace, int max) {
+        if (max < 1) {
+            throw new IllegalArgumentException("most is " + max + ", but must be at least 1");
         }
-        List<Line> all = StoryFold.of(story.entries(), most == Integer.MAX_VALUE).stream()
+        List<Line> all = StoryFold.of(trace.entries(), max == Integer.MAX_VALUE).stream()
                 .map(StoryLines::line)
                 .toList();
-        long violated = story.violatedAt().orElse(story.to());
+        long violated = trace.violatedAt().orElse(trace.to());
         int at = (int) all.stream().filter(line -> line.at() <= violated).count();
-        int begin = Math.max(0, Math.min(at - (most - most / 4), all.size() - most));
-        List<Line> causes = last(causes(all.subList(0, begin)), Math.min(MOST_CAUSES, most / 4));
+        int begin = Math.max(0, Math.min(at - (max - max / 4), all.size() - max));
+        List<Line> causes = last(causes(all.subList(0, begin)), Math.min(CAUSES_MAX, max / 4));
         int first = begin + causes.size(); // each cause replaces one other line
-        int last = Math.min(all.size(), begin + most);
+        int last = Math.min(all.size(), begin + max);
         List<Line> shown = new ArrayList<>(causes);
         shown.addAll(all.subList(first, last));
         String format = "%s %" + widest(shown, Column.TIME) + "s  %-" + widest(shown, Column.WHO) + "s  %-"
@@ -81,8 +81,8 @@ public final class StoryLines {
         return lines.stream().filter(Line::cause).toList();
     }
 
-    private static List<Line> last(List<Line> lines, int most) {
-        return lines.subList(Math.max(0, lines.size() - most), lines.size());
+    private static List<Line> last(List<Line> lines, int max) {
+        return lines.subList(Math.max(0, lines.size() - max), lines.size());
     }
 
     private enum Column {
@@ -102,7 +102,7 @@ public final class StoryLines {
     private static int widest(List<Line> lines, Column column) {
         int widest =
                 lines.stream().mapToInt(line -> column.of(line).length()).max().orElse(1);
-        return Math.max(1, Math.min(MOST_WIDE, widest));
+        return Math.max(1, Math.min(WIDTH_MAX, widest));
     }
 
     static Line line(StoryFold fold) {

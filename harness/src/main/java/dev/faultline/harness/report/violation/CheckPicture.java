@@ -37,9 +37,9 @@ final class CheckPicture {
         LaneBuilder lanes = new LaneBuilder(scene);
         results.stream()
                 .filter(result -> result.to() != null || result.phase() != CheckRecord.Phase.REPORTED)
-                .collect(Collectors.groupingBy(CheckPicture::look, TreeMap::new, Collectors.toList()))
-                .forEach((look, same) ->
-                        lanes.points(word(same.get(0)), same, result -> mark(look, result, result.output())));
+                .collect(Collectors.groupingBy(CheckPicture::style, TreeMap::new, Collectors.toList()))
+                .forEach((style, same) ->
+                        lanes.points(word(same.get(0)), same, result -> mark(style, result, result.output())));
         Optional<CheckRecord> held = results.subList(0, results.indexOf(decisive)).stream()
                 .filter(result -> result.outcome() == Outcome.TRUE)
                 .reduce((earlier, later) -> later);
@@ -87,7 +87,7 @@ final class CheckPicture {
         return result.outcome() == Outcome.FALSE || result.outcome() == Outcome.FAILED;
     }
 
-    private static Look look(CheckRecord result) {
+    private static Look style(CheckRecord result) {
         return isFalse(result) ? Look.CROSS : result.outcome() == Outcome.TRUE ? Look.DOT : Look.HOLLOW;
     }
 
@@ -95,8 +95,8 @@ final class CheckPicture {
         return result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static Mark mark(Look look, CheckRecord result, String text) {
-        return new Mark(look, ROW, time(result), time(result), text);
+    private static Mark mark(Look style, CheckRecord result, String text) {
+        return new Mark(style, ROW, time(result), time(result), text);
     }
 
     private static long time(CheckRecord result) {

@@ -40,7 +40,7 @@ record CounterexamplePictures(RunData run, RunScene scenes) {
     Picture ofOrder(Violation violation) {
         List<Call> calls = run.calls().ofKey(violation.key());
         Scene scene = scenes.ofOneKey(calls);
-        long misfit = calls.stream()
+        long badOp = calls.stream()
                 .filter(call -> call.completion() == violation.culprit() || call.index() == violation.culprit())
                 .findFirst()
                 .orElseThrow(() ->
@@ -52,10 +52,10 @@ record CounterexamplePictures(RunData run, RunScene scenes) {
                 .forEach(step -> order.add(
                         scene.line(step.invocation(), "Value after it: " + Shown.value(step.value()), false)));
         if (!order.isEmpty()) {
-            order.add(scene.line(misfit, violation.deadEnd(), true));
+            order.add(scene.line(badOp, violation.deadEnd(), true));
         }
         List<Citation> core = violation.core().stream()
-                .map(id -> new Citation(id, id == misfit ? "impossible" : "contradicts it", id == misfit))
+                .map(id -> new Citation(id, id == badOp ? "impossible" : "contradicts it", id == badOp))
                 .toList();
         List<String> assurances = new ArrayList<>(List.of("All times come from one clock, Faultline’s."));
         int keys = run.calls().keys().size();
@@ -64,7 +64,7 @@ record CounterexamplePictures(RunData run, RunScene scenes) {
             assurances.add(
                     "The same checker found no violation on the other " + Figures.ratio(others, keys) + " keys.");
         }
-        return new OrderPicture(scene, violation.key() == null ? null : Call.bare(violation.key()), misfit)
+        return new OrderPicture(scene, violation.key() == null ? null : Call.bare(violation.key()), badOp)
                 .of(violation.core(), violation.deadEnd(), assurances)
                 .with(List.of(
                         CitedPicture.list(scene, core, requests()),

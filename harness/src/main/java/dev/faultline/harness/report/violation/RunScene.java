@@ -80,12 +80,12 @@ final class RunScene {
         String label = fault.name() + " (" + summary + (proved ? ")" : ", not proved)");
         List<String> cutOff = proved ? cutOff(fault) : List.of();
         List<String> hit = cutOff.isEmpty() ? fault.targets() : cutOff;
-        String whom =
+        String target =
                 (hit.size() == 1 && fault.leaders().equals(hit) ? "the leader " : "") + PictureText.list(names(hit));
         String effect = Map.of("kill", "killed", "pause", "paused").getOrDefault(fault.kind(), fault.kind());
         String action = !cutOff.isEmpty()
-                ? " cut " + whom + " off from " + PictureText.list(names(fault.majority()))
-                : effect.equals(fault.kind()) || hit.isEmpty() ? ": " + summary : " " + effect + " " + whom;
+                ? " cut " + target + " off from " + PictureText.list(names(fault.majority()))
+                : effect.equals(fault.kind()) || hit.isEmpty() ? ": " + summary : " " + effect + " " + target;
         long to = Math.max(fault.began(), Objects.requireNonNullElse(fault.healEnd(), end));
         List<String> targets = proved && fault.links().isEmpty() ? names(fault.targets()) : List.of();
         return new Scene.Fault(

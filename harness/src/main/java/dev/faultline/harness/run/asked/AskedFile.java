@@ -22,26 +22,26 @@ public final class AskedFile {
     private AskedFile() {}
 
     /** Writes the faults and operations atomically. */
-    public static void write(Path file, List<Scheduled> faults, AskedOperations asked) {
-        Map<String, List<Map<String, Object>>> beside = new LinkedHashMap<>();
-        beside.put(
+    public static void write(Path file, List<Scheduled> faults, AskedOperations script) {
+        Map<String, List<Map<String, Object>>> extras = new LinkedHashMap<>();
+        extras.put(
                 ScheduleFile.OPERATIONS,
-                asked.load().stream().map(AskedFile::written).toList());
-        beside.put(
+                script.load().stream().map(AskedFile::written).toList());
+        extras.put(
                 ScheduleFile.FINAL_OPERATIONS,
-                asked.last().stream().map(AskedFile::written).toList());
-        ScheduleFile.write(file, faults, beside);
+                script.last().stream().map(AskedFile::written).toList());
+        ScheduleFile.write(file, faults, extras);
     }
 
-    private static Map<String, Object> written(AskedOperation asked) {
+    private static Map<String, Object> written(AskedOperation operation) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        long nanos = asked.nanos();
+        long nanos = operation.nanos();
         long millis = Math.round(nanos / NANOS_IN_MILLI);
         fields.put("atMillis", millis * (long) NANOS_IN_MILLI == nanos ? (Object) millis : nanos / NANOS_IN_MILLI);
-        fields.put("client", asked.client());
-        fields.put("function", asked.operation().function());
-        if (asked.operation().value() != null) {
-            fields.put("value", Edn.print(asked.operation().value()));
+        fields.put("client", operation.client());
+        fields.put("function", operation.operation().function());
+        if (operation.operation().value() != null) {
+            fields.put("value", Edn.print(operation.operation().value()));
         }
         return fields;
     }
@@ -54,12 +54,12 @@ public final class AskedFile {
      * @throws IllegalArgumentException with one line that names the file, line, field and allowed values
      */
     public static Optional<AskedOperations> read(Path file, int clients) {
-        Map<String, List<Fields>> beside = ScheduleFile.beside(file);
-        return beside.isEmpty()
+        Map<String, List<Fields>> extras = ScheduleFile.beside(file);
+        return extras.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new AskedOperations(
-                        operations(beside.getOrDefault(ScheduleFile.OPERATIONS, List.of()), clients),
-                        operations(beside.getOrDefault(ScheduleFile.FINAL_OPERATIONS, List.of()), clients)));
+                        operations(extras.getOrDefault(ScheduleFile.OPERATIONS, List.of()), clients),
+                        operations(extras.getOrDefault(ScheduleFile.FINAL_OPERATIONS, List.of()), clients)));
     }
 
     private static List<AskedOperation> operations(List<Fields> all, int clients) {

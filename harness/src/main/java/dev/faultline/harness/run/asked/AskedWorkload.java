@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Wraps a workload and replaces its generators with scheduled operations. */
 public final class AskedWorkload<S extends Service> implements Workload<S> {
     private final Workload<S> workload;
-    private final AskedOperations asked;
+    private final AskedOperations script;
 
-    AskedWorkload(Workload<S> workload, AskedOperations asked) {
+    AskedWorkload(Workload<S> workload, AskedOperations script) {
         this.workload = workload;
-        this.asked = asked;
+        this.script = script;
     }
 
     /** Writes the requested faults and operations as a schedule that repeats the run. */
@@ -38,17 +38,17 @@ public final class AskedWorkload<S extends Service> implements Workload<S> {
                 .filter(Scheduled.class::isInstance)
                 .map(Scheduled.class::cast)
                 .toList();
-        AskedFile.write(file, faults, asked);
+        AskedFile.write(file, faults, script);
     }
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        return AtTheirTimes.of(asked.load());
+        return AtTheirTimes.of(script.load());
     }
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return AtTheirTimes.of(asked.last());
+        return AtTheirTimes.of(script.last());
     }
 
     /** A schedule lists every final operation, so none is repeated. */

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Generates each client's operations in order, each as soon as it is due and the client is free. */
 final class AtTheirTimes implements Generator {
-    private static final long UNASKED = -1;
+    private static final long UNSTARTED = -1;
 
     private final List<List<AskedOperation>> byClient;
     /** The number of operations issued per client. The array is copied on write. */
@@ -26,19 +26,19 @@ final class AtTheirTimes implements Generator {
     /** Times count from the first call of the generator. */
     static Generator of(List<AskedOperation> operations) {
         List<List<AskedOperation>> byClient = new ArrayList<>();
-        for (AskedOperation asked : operations) {
-            while (byClient.size() <= asked.client()) {
+        for (AskedOperation operation : operations) {
+            while (byClient.size() <= operation.client()) {
                 byClient.add(new ArrayList<>());
             }
-            byClient.get(asked.client()).add(asked);
+            byClient.get(operation.client()).add(operation);
         }
         byClient.forEach(own -> own.sort(Comparator.comparingLong(AskedOperation::nanos)));
-        return new AtTheirTimes(byClient, new int[byClient.size()], UNASKED);
+        return new AtTheirTimes(byClient, new int[byClient.size()], UNSTARTED);
     }
 
     @Override
     public Next next(Context context) {
-        long from = began == UNASKED ? context.now() : began;
+        long from = began == UNSTARTED ? context.now() : began;
         boolean busy = false;
         int first = -1;
         long due = Long.MAX_VALUE;

@@ -43,9 +43,9 @@ public final class ClientLevels {
         return own == options ? null : level(own, function);
     }
 
-    private @Nullable String level(Options asked, String function) {
+    private @Nullable String level(Options given, String function) {
         return system instanceof HasLevels levels
-                ? levels.level(workload.name(), asked, workload.reads().contains(function))
+                ? levels.level(workload.name(), given, workload.reads().contains(function))
                         .orElse(null)
                 : null;
     }
@@ -66,8 +66,9 @@ public final class ClientLevels {
         }
         return new AskedLevels(
                 operation -> {
-                    Object told = history.events().get(operation.invokedRank()).extra(KEY);
-                    return told == null ? null : told.toString();
+                    Object recorded =
+                            history.events().get(operation.invokedRank()).extra(KEY);
+                    return recorded == null ? null : recorded.toString();
                 },
                 List.copyOf(all));
     }

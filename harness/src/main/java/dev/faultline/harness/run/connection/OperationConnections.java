@@ -32,7 +32,7 @@ record OperationConnections(
         Map<String, RenewsLogin> logins)
         implements Connections {
     /** Starting such a client may take a while, and nothing is measured yet. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Override
     @SuppressWarnings("try") // close() may be interrupted, as when the run ends
@@ -41,7 +41,7 @@ record OperationConnections(
         if (operations.isEmpty()) {
             return;
         }
-        try (ClientProcess client = open(node, 0, PATIENCE)) {
+        try (ClientProcess client = open(node, 0, TIMEOUT)) {
             for (Operation operation : operations) {
                 Completion done = client.invoke(new Invocation(0, 0, 0, operation.function(), operation.value()));
                 if (done.outcome() != Outcome.OK) {
@@ -54,7 +54,7 @@ record OperationConnections(
 
     @Override
     public Optional<String> checkBeforeLoad(Node node) throws InterruptedException {
-        return system.checkBeforeLoad(workload.name(), node, options, PATIENCE);
+        return system.checkBeforeLoad(workload.name(), node, options, TIMEOUT);
     }
 
     /** There is no operation that every client knows and that changes nothing. */

@@ -17,13 +17,13 @@ import java.util.function.BooleanSupplier;
 /** Connects a workload to a service that the system offers. */
 record ServiceConnections<S extends Service>(
         Workload<S> workload, SystemUnderTest system, Options options, ClientLevels levels) implements Connections {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** The run fails if this request times out, and the first request of a cold JVM on a busy machine takes seconds. */
-    private static final Duration TO_PREPARE = Duration.ofSeconds(10);
+    private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration TO_TAKE_CLIENTS = Duration.ofSeconds(30);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     @Override
     public void prepare(Node node, Clock clock, BooleanSupplier givenUp) throws Exception {
@@ -35,9 +35,9 @@ record ServiceConnections<S extends Service>(
     private S reached(Node node, Clock clock, BooleanSupplier givenUp) throws Exception {
         AtomicReference<S> service = new AtomicReference<>();
         AtomicReference<Exception> refusal = new AtomicReference<>();
-        Await.until(clock, TO_TAKE_CLIENTS, PACE, () -> {
+        Await.until(clock, READY_TIMEOUT, POLL, () -> {
             try {
-                service.set(workload.open(system, node, options, TO_PREPARE));
+                service.set(workload.open(system, node, options, SETUP_TIMEOUT));
                 return true;
             } catch (Exception e) {
                 refusal.set(e);
@@ -52,7 +52,7 @@ record ServiceConnections<S extends Service>(
 
     @Override
     public void warmUp(Node node, BooleanSupplier again) throws Exception {
-        try (S service = workload.open(system, node, options, PATIENCE)) {
+        try (S service = workload.open(system, node, options, TIMEOUT)) {
             do {
                 workload.warmUp(service);
             } while (again.getAsBoolean());
@@ -61,7 +61,7 @@ record ServiceConnections<S extends Service>(
 
     @Override
     public void exercise(Node node, int client, BooleanSupplier again) throws Exception {
-        try (S service = workload.open(system, node, levels.ofClient(client), PATIENCE)) {
+        try (S service = workload.open(system, node, levels.ofClient(client), TIMEOUT)) {
             do {
                 workload.exercise(service, options, client);
             } while (again.getAsBoolean());

@@ -43,7 +43,7 @@ public interface Execution {
     /**
      * @param file where the live check writes its progress
      */
-    Rounds rounds(LiveJudge judge, Scheduler scheduler, Path file);
+    Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file);
 
     /** Uses virtual time if the cluster has it, and real time otherwise. */
     static Execution on(Cluster cluster, Clock machine) {

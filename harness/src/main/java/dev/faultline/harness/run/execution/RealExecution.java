@@ -55,7 +55,7 @@ record RealExecution(Clock clock) implements Execution {
     }
 
     @Override
-    public Rounds rounds(LiveJudge judge, Scheduler scheduler, Path file) {
-        return new RoundsInThread(judge, scheduler, file);
+    public Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file) {
+        return new RoundsInThread(checker, scheduler, file);
     }
 }

@@ -69,7 +69,7 @@ record VirtualExecution(VirtualTime time) implements Execution {
     }
 
     @Override
-    public Rounds rounds(LiveJudge judge, Scheduler scheduler, Path file) {
-        return new RoundsInTurns(judge, scheduler, file);
+    public Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file) {
+        return new RoundsInTurns(checker, scheduler, file);
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
-    private final Pace pace;
+    private final Pace pacing;
     final StartingNodes starting;
     final Supervisor supervisor;
 
@@ -57,16 +57,16 @@ final class ActiveFaults {
      * @param imminent the faults whose trigger has fired; their targets may be frozen already
      *
      */
-    ActiveFaults(Supplier<List<Fault>> imminent, Pace pace, StartingNodes starting, Supervisor supervisor) {
+    ActiveFaults(Supplier<List<Fault>> imminent, Pace pacing, StartingNodes starting, Supervisor supervisor) {
         this.supervisor = supervisor;
         this.starting = starting;
-        this.pace = pace;
+        this.pacing = pacing;
         this.imminent = imminent;
     }
 
     /** Whether the heal of this fault starts its nodes without waiting for their answer. */
     boolean isHealedAtOnce(Fault fault) {
-        return (pace.rapid() && Restarts.isCrash(fault)) || (pace.sweeps() && fault instanceof Trap);
+        return (pacing.rapid() && Restarts.isCrash(fault)) || (pacing.sweeps() && fault instanceof Trap);
     }
 
     /** Adds a fault that is about to be injected, and returns its view of the others. */

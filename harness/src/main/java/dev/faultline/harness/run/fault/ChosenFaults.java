@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 
 /** The faults that a sweep chooses. They are injected, healed and proved like planned ones. */
 final class ChosenFaults implements FaultControl {
-    private static final Duration PACE = Duration.ofMillis(10);
+    private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration BETWEEN_RETRIES = Duration.ofMillis(500);
 
     private final RunClock clock;
@@ -28,7 +28,7 @@ final class ChosenFaults implements FaultControl {
     private final Restarts restarts;
     private final Duration recoveryTime;
     private int lastNumber;
-    private volatile boolean waitedInVain;
+    private volatile boolean timedOut;
 
     ChosenFaults(
             RunClock clock,
@@ -88,7 +88,7 @@ final class ChosenFaults implements FaultControl {
     public boolean awaitRecovery(BooleanSupplier interrupted) {
         long deadline = clock.now() + recoveryTime.toNanos();
         BooleanSupplier answered = () -> interrupted.getAsBoolean() || !starting.isAnswerAwaited();
-        while (clock.now() < deadline && !Await.until(clock.field().clock(), BETWEEN_RETRIES, PACE, answered)) {
+        while (clock.now() < deadline && !Await.until(clock.field().clock(), BETWEEN_RETRIES, POLL, answered)) {
             starting.settleAnswered();
             if (restarts.retry()) {
                 return false;
@@ -102,13 +102,13 @@ final class ChosenFaults implements FaultControl {
         if (recovered) {
             starting.settle(starting.names());
         }
-        waitedInVain = !recovered && clock.now() >= deadline;
+        timedOut = !recovered && clock.now() >= deadline;
         return recovered;
     }
 
     /** How long the run's last wait for recovery may take. The sweep may have used that time already. */
     Duration recoveryTimeLeft() {
-        return waitedInVain ? Duration.ZERO : recoveryTime;
+        return timedOut ? Duration.ZERO : recoveryTime;
     }
 
     @Override

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EvidenceWaits {
     /** Replays depend on this interval, because a recorded wait can end only when the run looks. */
-    private static final long LOOK_AGAIN_NANOS = 100_000_000;
+    private static final long POLL_NANOS = 100_000_000;
 
     /** A workload whose writers are all on other nodes sends the quorum no write, however long the fault lasts. */
-    private static final long TO_SEND_NANOS = 5_000_000_000L;
+    private static final long SEND_NANOS = 5_000_000_000L;
 
     private final LoadWatch load;
     private final Rules rules;
@@ -117,7 +117,7 @@ public final class EvidenceWaits {
         return context -> {
             long now = context.now();
             boolean early = now < earliest && !loadEnded;
-            long again = now + (early ? Math.min(earliest - now, LOOK_AGAIN_NANOS) : LOOK_AGAIN_NANOS);
+            long again = now + (early ? Math.min(earliest - now, POLL_NANOS) : POLL_NANOS);
             return early || !isWarm(now) ? new Next.Pending(afterWarmUp(earliest, steps), again) : steps.next(context);
         };
     }
@@ -131,7 +131,7 @@ public final class EvidenceWaits {
             if (held != null) {
                 return context.free().contains(Context.FAULTS) && waits.allows(held, now)
                         ? new Next.Ready(held, Context.FAULTS, waits.around(steps))
-                        : new Next.Pending(this, now + LOOK_AGAIN_NANOS);
+                        : new Next.Pending(this, now + POLL_NANOS);
             }
             long delay = waits.clock.delay(now);
             Next next = steps.next(context.at(now - delay));
@@ -197,7 +197,7 @@ public final class EvidenceWaits {
             Service service = load.service(quorum, since(now));
             boolean seen = isSeen(service);
             boolean overdue = now - since(now) >= rules.limit().toNanos();
-            boolean hopeless = loadEnded || (service == Service.NO_WRITE_SENT && waited >= TO_SEND_NANOS);
+            boolean hopeless = loadEnded || (service == Service.NO_WRITE_SENT && waited >= SEND_NANOS);
             if (decisions.decide("heal waits", now, !seen && !overdue && !hopeless && prolongs(window))) {
                 clock.stop(now);
                 return false;

@@ -115,8 +115,8 @@ final class ExecutedSchedule {
     private void setHold(int index, Duration hold) {
         Scheduled entry = faults.get(index);
         Duration step = lastStep.get(index);
-        Duration least = step == null ? hold : holdUntil(entry, step.plusMillis(1));
-        faults.set(index, holding(entry, Collections.max(List.of(hold, least))));
+        Duration min = step == null ? hold : holdUntil(entry, step.plusMillis(1));
+        faults.set(index, holding(entry, Collections.max(List.of(hold, min))));
     }
 
     /** Rounding up may have moved the end of a healed fault past the start of the next one. */

@@ -52,7 +52,7 @@ public final class FaultProcess {
     private final Duration recoveryTime;
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
-    private final Pace pace;
+    private final Pace pacing;
     final Restarts restarts;
     private final RunFolder folder;
     private final ActiveFaults active;
@@ -98,13 +98,13 @@ public final class FaultProcess {
             Duration recoveryTime,
             RunFolder folder,
             long origin,
-            Pace pace) {
-        this.pace = pace;
+            Pace pacing) {
+        this.pacing = pacing;
         this.folder = folder;
         StartingNodes starting = new StartingNodes(field, watch);
         this.supervisor = new Supervisor(field, folder, this::imminent, starting);
         watch.excuse(supervisor::explains);
-        this.active = new ActiveFaults(this::imminent, pace, starting, supervisor);
+        this.active = new ActiveFaults(this::imminent, pacing, starting, supervisor);
         List<FaultKind> plugIns =
                 Faults.plugIns(plan.faults().stream().map(PlanEntry::kind).toList());
         List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
@@ -115,7 +115,7 @@ public final class FaultProcess {
         this.recoveryTime = recoveryTime;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin, supervisor);
-        this.pacer = new Pacer(clock, pace, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
+        this.pacer = new Pacer(clock, pacing, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
         this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
         this.records = new FaultRecords(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
@@ -125,7 +125,7 @@ public final class FaultProcess {
         this.healer = new Healer(
                 clock,
                 plan.patience(),
-                pace.rapid(),
+                pacing.rapid(),
                 Faults.names(plugIns),
                 watch,
                 recoveryWatch,
@@ -174,14 +174,14 @@ public final class FaultProcess {
      * @param timeLimit when the load ends
      */
     public Generator operations(Duration timeLimit) {
-        Predicate<PlanEntry> isFinal = entry -> pace.isFinal(entry, timeLimit);
+        Predicate<PlanEntry> isFinal = entry -> pacing.isFinal(entry, timeLimit);
         Generator timed = FaultSchedule.of(plan, timeLimit, injector::untilHeal, isFinal);
-        if (!pace.firstFault().isZero()) {
-            timed = Generators.then(Generators.sleep(pace.firstFault()), timed);
+        if (!pacing.firstFault().isZero()) {
+            timed = Generators.then(Generators.sleep(pacing.firstFault()), timed);
         }
         if (waits != null) {
             timed = waits.around(timed);
-            if (pace.traps()) {
+            if (pacing.traps()) {
                 triggers.hold();
                 timed = waits.afterWarmUp(0, timed);
             } else if (plan.faults().isEmpty()) {
@@ -207,7 +207,7 @@ public final class FaultProcess {
         return new LoadExtension(
                 plan,
                 missingKinds,
-                entry -> pace.isFinal(entry, timeLimit),
+                entry -> pacing.isFinal(entry, timeLimit),
                 injector,
                 records,
                 timeLimit,
@@ -334,38 +334,38 @@ public final class FaultProcess {
      * heals the latest active fault. Never throws: what goes wrong is an incident, and the run goes on to its end.
      */
     Completion perform(String function, @Nullable Object value) {
-        String said;
+        String result;
         stepBeganInGradual = isGradualActive(); // A fault counts as active only until its heal begins.
         try {
             if (imminent().isEmpty()) {
                 active.starting.review();
             }
-            said = switch (function) {
+            result = switch (function) {
                 case "inject" -> injector.inject(number(value));
                 case "heal" ->
                     (value == null ? active.latest() : active.find(number(value)))
                             .map(this::heal)
                             .orElse("nothing to heal");
-                case LoadRecord.RESUME -> said(awaitRecovery());
+                case LoadRecord.RESUME -> describe(awaitRecovery());
                 case "recover" -> recover();
                 default -> throw new IllegalArgumentException("no fault function " + function);
             };
         } catch (RuntimeException | Error e) {
             LOG.error("{} {} went wrong", function, value, e);
-            said = "the harness could not " + function + ": " + e.getMessage();
-            records.fail(said);
+            result = "the harness could not " + function + ": " + e.getMessage();
+            records.fail(result);
         }
         stepBeganInGradual = false;
         records.saveAfterStep(ending);
-        return Completion.ok(said);
+        return Completion.ok(result);
     }
 
     private String heal(FaultWindow window) {
-        String said = healer.heal(window, ending);
+        String result = healer.heal(window, ending);
         if (!ending) {
             injector.healed(window.planned);
         }
-        return said;
+        return result;
     }
 
     private static int number(@Nullable Object value) {
@@ -388,13 +388,13 @@ public final class FaultProcess {
         }
         afterRecovery.run();
         watch.check("at the end");
-        return said(seen);
+        return describe(seen);
     }
 
     private Recovery awaitRecovery() {
         ending = true;
         disarm();
-        if (!pace.sweeps() && (!pace.optionalTriggers() || !pace.traps())) {
+        if (!pacing.sweeps() && (!pacing.optionalTriggers() || !pacing.traps())) {
             triggers.failures().forEach(records::fail);
         }
         Long healedAt = records.windows().stream()
@@ -415,7 +415,7 @@ public final class FaultProcess {
         return seen;
     }
 
-    private static String said(Recovery seen) {
+    private static String describe(Recovery seen) {
         return seen.recoveredAt() != null ? "recovered" : "not recovered: " + seen.detail();
     }
 

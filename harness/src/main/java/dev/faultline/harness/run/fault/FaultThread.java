@@ -17,7 +17,7 @@ public final class FaultThread implements FaultInvoker {
     private static final Logger LOG = LoggerFactory.getLogger(FaultThread.class);
 
     /** This is half the time that a run has after a signal. Open operations, the clean-up and the checks share the rest. */
-    private static final Duration TO_HEAL = Timeouts.seconds(30);
+    private static final Duration HEAL_TIMEOUT = Timeouts.seconds(30);
 
     private final FaultProcess process;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> Daemons.create("faults", task));
@@ -39,8 +39,8 @@ public final class FaultThread implements FaultInvoker {
     public void healAndFinish() throws InterruptedException {
         thread.execute(process::healAll);
         thread.shutdown();
-        if (!thread.awaitTermination(TO_HEAL.toSeconds(), TimeUnit.SECONDS)) {
-            LOG.warn("healing has not finished after {}; the nodes are shut down anyway", TO_HEAL);
+        if (!thread.awaitTermination(HEAL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            LOG.warn("healing has not finished after {}; the nodes are shut down anyway", HEAL_TIMEOUT);
         }
     }
 

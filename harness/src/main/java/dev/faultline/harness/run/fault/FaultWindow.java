@@ -167,17 +167,17 @@ final class FaultWindow {
         long due = dormant
                 + (planned instanceof Scheduled scheduled ? scheduled.at().toNanos() : injectStart);
         long began = gradual ? injectStart : injectEnd - early;
-        long stood = holdStart - early;
+        long activeAt = holdStart - early;
         long hold = planned.hold().toNanos() + prolonged;
         // The time that a system needs to start again is its own, and no part of the fault.
         Long lifted = gradual || !fault.restarted().isEmpty() ? healStart : healEnd;
-        Long held = lifted == null ? null : lifted - stood;
+        Long held = lifted == null ? null : lifted - activeAt;
         List<String> drift = new ArrayList<>();
         if (began - due > TOLERANCE_NANOS) {
             drift.add("began " + seconds(began - due) + " late, at " + seconds(began));
         }
-        if (stood - began - fault.before().toNanos() > TOLERANCE_NANOS) {
-            drift.add("took " + seconds(stood - began) + " to take full effect");
+        if (activeAt - began - fault.before().toNanos() > TOLERANCE_NANOS) {
+            drift.add("took " + seconds(activeAt - began) + " to take full effect");
         }
         if (held != null && Math.abs(held - hold) > TOLERANCE_NANOS) {
             drift.add("lasted " + seconds(held) + " instead of " + seconds(hold));

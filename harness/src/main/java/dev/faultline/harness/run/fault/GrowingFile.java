@@ -32,7 +32,7 @@ final class GrowingFile<T> {
 
     private final Path file;
     private final Path spare;
-    private final Path scrap;
+    private final Path scratch;
     private final BiConsumer<Path, List<T>> writer;
     private @Nullable Last ofFile;
     private @Nullable Last ofSpare;
@@ -43,7 +43,7 @@ final class GrowingFile<T> {
     GrowingFile(Path file, BiConsumer<Path, List<T>> writer) {
         this.file = file;
         this.spare = file.resolveSibling("." + file.getFileName() + ".spare");
-        this.scrap = file.resolveSibling("." + file.getFileName() + ".scrap");
+        this.scratch = file.resolveSibling("." + file.getFileName() + ".scrap");
         this.writer = writer;
     }
 
@@ -84,9 +84,9 @@ final class GrowingFile<T> {
 
     private Last completeSpare(@Nullable Last had, List<T> entries, int changing) throws IOException {
         int first = had == null ? 0 : had.entry();
-        writer.accept(scrap, entries.subList(first, entries.size()));
-        byte[] text = Files.readAllBytes(scrap);
-        Files.delete(scrap);
+        writer.accept(scratch, entries.subList(first, entries.size()));
+        byte[] text = Files.readAllBytes(scratch);
+        Files.delete(scratch);
         List<Integer> starts = starts(text);
         int from = had == null ? 0 : starts.get(0);
         long position = had == null ? 0 : had.position();
@@ -104,7 +104,7 @@ final class GrowingFile<T> {
         Files.move(spare, file, StandardCopyOption.ATOMIC_MOVE);
         ofFile = newest;
         if (kept) {
-            Files.move(scrap, spare, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(scratch, spare, StandardCopyOption.ATOMIC_MOVE);
             ofSpare = replaced;
         }
     }
@@ -112,7 +112,7 @@ final class GrowingFile<T> {
     /** Returns false on a file system without hard links, where every update then writes the whole file. */
     private boolean linked() {
         try {
-            Files.createLink(scrap, file);
+            Files.createLink(scratch, file);
             return true;
         } catch (IOException | UnsupportedOperationException e) {
             return false;

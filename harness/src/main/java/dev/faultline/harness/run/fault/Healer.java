@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 final class Healer {
     private static final Logger LOG = LoggerFactory.getLogger(Healer.class);
     private static final int HEAL_ATTEMPTS = 5;
-    private static final Duration TO_HEAL = Duration.ofMinutes(2);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Field field;
     private final RunClock clock;
-    private final Duration patience;
+    private final Duration maxWait;
     private final boolean rapid;
     private final List<String> plugIns;
     private final Watch watch;
@@ -35,13 +35,13 @@ final class Healer {
     private final Restarts restarts;
 
     /**
-     * @param patience how long to wait for recovery after a group
+     * @param maxWait how long to wait for recovery after a group
      * @param rapid whether the next fault decides what to wait for, instead of the heal
      * @param plugIns the names of the plug-in kinds, whose evidence is checked for its times
      */
     Healer(
             RunClock clock,
-            Duration patience,
+            Duration maxWait,
             boolean rapid,
             List<String> plugIns,
             Watch watch,
@@ -52,7 +52,7 @@ final class Healer {
             Restarts restarts) {
         this.field = clock.field();
         this.clock = clock;
-        this.patience = patience;
+        this.maxWait = maxWait;
         this.rapid = rapid;
         this.plugIns = plugIns;
         this.watch = watch;
@@ -121,8 +121,8 @@ final class Healer {
     private void undo(FaultWindow window) {
         Await.until(
                 field.clock(),
-                field.timeout(TO_HEAL),
-                PACE,
+                field.timeout(HEAL_TIMEOUT),
+                POLL,
                 () -> tryHeal(window) || window.healAttempts >= HEAL_ATTEMPTS || restarts.takesOver(window.fault));
         // Register the new processes now, so that an exit during the wait for recovery counts as unexpected.
         Set<String> restarted = new LinkedHashSet<>(window.fault.restarted());
@@ -154,8 +154,8 @@ final class Healer {
             earlier.stream().filter(window -> window.healEnd != null).forEach(this::awaitAnswers);
         }
         // Even one recovery check can take as long as an election, which would delay a schedule's next fault.
-        if (last.healEnd != null && !patience.isZero()) {
-            recoveryWatch.await(patience);
+        if (last.healEnd != null && !maxWait.isZero()) {
+            recoveryWatch.await(maxWait);
         }
     }
 

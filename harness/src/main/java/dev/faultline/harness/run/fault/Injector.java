@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /** Starts the faults of a plan: it chooses their nodes, inspects the cluster, and injects them. */
 final class Injector {
     private static final Logger LOG = LoggerFactory.getLogger(Injector.class);
-    private static final Duration TO_ELECT = Duration.ofSeconds(5);
-    private static final Duration LEADER_PACE = Duration.ofMillis(20);
+    private static final Duration ELECTION_TIME = Duration.ofSeconds(5);
+    private static final Duration LEADER_POLL = Duration.ofMillis(20);
     private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final Field field;
@@ -131,8 +131,8 @@ final class Injector {
                 && !pacer.await(random, loadEnd() - endMargin())) {
             return planned.name() + " left out: the cluster is still recovering";
         }
-        long asked = clock.now();
-        inspectBefore(planned, asked);
+        long start = clock.now();
+        inspectBefore(planned, start);
         if (planned instanceof Scheduled scheduled) {
             return injectScheduled(scheduled);
         }
@@ -154,7 +154,7 @@ final class Injector {
             return planned.name() + " left out: the active faults leave no room for it";
         }
         Fault fault = placed.get().resolveAmong(nodes, leaders);
-        if (clock.isRealTime() && missesLoad(asked)) {
+        if (clock.isRealTime() && missesLoad(start)) {
             return planned.name() + " left out: the load is about to end";
         }
         return begin(placed.get(), fitted(fault, random), leaders, null);
@@ -239,9 +239,9 @@ final class Injector {
      * Whether a random fault might take effect only after the load, which would make the run unknown through no fault of the system.
      * On a busy machine injecting takes about as long as inspecting the cluster just did.
      */
-    private boolean missesLoad(long asked) {
+    private boolean missesLoad(long start) {
         long now = clock.now();
-        return now + Math.max(now - asked, endMargin()) > loadEnd();
+        return now + Math.max(now - start, endMargin()) > loadEnd();
     }
 
     private long loadEnd() {
@@ -278,7 +278,7 @@ final class Injector {
     /** The known leaders, as soon as they suffice or an election has had its time. */
     private List<String> awaitLeaders(Predicate<List<String>> suffice) {
         List<String> leaders = new ArrayList<>();
-        Await.until(field.clock(), TO_ELECT, LEADER_PACE, () -> {
+        Await.until(field.clock(), ELECTION_TIME, LEADER_POLL, () -> {
             leaders.clear();
             leaders.addAll(field.leaders(topology));
             return suffice.test(leaders);

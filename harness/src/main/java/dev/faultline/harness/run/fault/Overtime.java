@@ -21,7 +21,7 @@ import java.util.function.LongPredicate;
 record Overtime(
         Generator load, LongBinaryOperator endOf, long beganNanos, LongPredicate needed, Runnable atEnd, boolean ended)
         implements Generator {
-    private static final long LOOK_AGAIN_NANOS = 100_000_000;
+    private static final long POLL_NANOS = 100_000_000;
 
     @Override
     public Next next(Context context) {
@@ -33,7 +33,7 @@ record Overtime(
                 : load.next(context).within(rest -> new Overtime(rest, endOf, began, needed, atEnd, false));
         if (next instanceof Next.Pending pending) {
             return new Next.Pending(
-                    pending.waiting(), Math.min(pending.askAgainNanos(), now < end ? end : now + LOOK_AGAIN_NANOS));
+                    pending.waiting(), Math.min(pending.askAgainNanos(), now < end ? end : now + POLL_NANOS));
         }
         if (next instanceof Next.Done) {
             atEnd.run();

@@ -20,10 +20,10 @@ import java.util.function.BooleanSupplier;
  * until the cluster is next seen to have recovered.
  */
 final class Pacer {
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final RunClock clock;
-    private final Pace pace;
+    private final Pace pacing;
     private final FaultPlan plan;
     private final Duration recoveryTime;
     private final ActiveFaults active;
@@ -35,14 +35,14 @@ final class Pacer {
     /** @param interrupted whether a triggered fault needs the fault thread, or the run is being stopped */
     Pacer(
             RunClock clock,
-            Pace pace,
+            Pace pacing,
             FaultPlan plan,
             Duration recoveryTime,
             ActiveFaults active,
             RecoveryWatch recovery,
             BooleanSupplier interrupted) {
         this.clock = clock;
-        this.pace = pace;
+        this.pacing = pacing;
         this.plan = plan;
         this.recoveryTime = recoveryTime;
         this.active = active;
@@ -53,12 +53,12 @@ final class Pacer {
     /** Whether the test's targets allow this fault besides the nodes that are hit. Any thread may call it. */
     boolean allows(Fault fault) {
         Set<String> hit = hit();
-        return !hit.addAll(fault.targets()) || pace.mayHit().test(hit);
+        return !hit.addAll(fault.targets()) || pacing.mayHit().test(hit);
     }
 
     /** The same for a random fault, which was drawn from the targets and so is always allowed in a healthy cluster. */
     boolean allowsRandom(Fault fault) {
-        return !(pace.rapid() || pace.traps()) || hit().isEmpty() || allows(fault);
+        return !(pacing.rapid() || pacing.traps()) || hit().isEmpty() || allows(fault);
     }
 
     private Set<String> hit() {
@@ -69,7 +69,7 @@ final class Pacer {
 
     /** Whether a node is still recovering from a healed fault. */
     boolean isRecovering() {
-        return pace.rapid() && !recovery.awaited().isEmpty();
+        return pacing.rapid() && !recovery.awaited().isEmpty();
     }
 
     /**
@@ -86,23 +86,23 @@ final class Pacer {
         active.starting.review();
         boolean robust = next.ofKind().processEffect() == ProcessEffect.KILLED
                 || next.ofKind().blocksLinks();
-        if (robust && !pace.traps() && next.seed().fork("at once").dice().below(2) == 0) {
+        if (robust && !pacing.traps() && next.seed().fork("at once").dice().below(2) == 0) {
             return true;
         }
         if (!active.isEmpty()) {
             return robust;
         }
-        boolean fit = (robust && !isLimited() && !pace.traps()) ? awaitAnswers(deadline) : awaitRecovery(deadline);
+        boolean fit = (robust && !isLimited() && !pacing.traps()) ? awaitAnswers(deadline) : awaitRecovery(deadline);
         return fit && awaitGap();
     }
 
     private boolean isLimited() {
-        return !pace.mayHit().test(Set.copyOf(clock.field().cluster().names()));
+        return !pacing.mayHit().test(Set.copyOf(clock.field().cluster().names()));
     }
 
     private boolean awaitGap() {
         long end = clock.now() + plan.gap().toNanos();
-        Await.until(clock.field().clock(), plan.gap(), PACE, () -> clock.now() >= end || interrupted.getAsBoolean());
+        Await.until(clock.field().clock(), plan.gap(), POLL, () -> clock.now() >= end || interrupted.getAsBoolean());
         return !interrupted.getAsBoolean();
     }
 
@@ -111,11 +111,11 @@ final class Pacer {
      * waits for it instead.
      */
     void afterHeal(PlanEntry healed, long deadline) {
-        boolean randomFollows = pace.rapid()
+        boolean randomFollows = pacing.rapid()
                 && healed instanceof Planned
                 && healed.number() < plan.faults().size()
                 && plan.faults().get(healed.number()) instanceof Planned;
-        if (pace.traps() && !pace.sweeps() && isLimited() && !randomFollows) {
+        if (pacing.traps() && !pacing.sweeps() && isLimited() && !randomFollows) {
             boolean unused = awaitRecovery(deadline);
         }
     }
@@ -136,7 +136,7 @@ final class Pacer {
         long recovered = clock.now();
         BooleanSupplier over =
                 () -> served.test(clock.now(), Duration.ofNanos(clock.now() - recovered)) || interrupted.getAsBoolean();
-        return Await.until(clock.field().clock(), left(deadline), PACE, over) || served.test(clock.now(), recoveryTime);
+        return Await.until(clock.field().clock(), left(deadline), POLL, over) || served.test(clock.now(), recoveryTime);
     }
 
     /** Returns false if the cluster had not recovered when the wait had to end. */
@@ -157,7 +157,7 @@ final class Pacer {
         Set<String> silent = new TreeSet<>(recovery.awaited());
         silent.retainAll(field.cluster().names());
         Set<String> restarted = active.starting.names();
-        Await.until(field.clock(), left(deadline), StartingNodes.pace(field, PACE), () -> {
+        Await.until(field.clock(), left(deadline), StartingNodes.pollInterval(field, POLL), () -> {
             active.starting.review();
             // Another thread already polls a starting node. Once it has answered, the next kill cannot hide its exit.
             silent.removeIf(node -> !interrupted.getAsBoolean()

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RecoveryWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryWatch.class);
-    private static final Duration PACE = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Field field;
     private final List<FaultKind> plugIns;
@@ -31,8 +31,8 @@ final class RecoveryWatch {
     private final Supervisor supervisor;
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
     private @Nullable Long recoveredAt;
-    private String amiss = "";
-    private int looks;
+    private String problem = "";
+    private int polls;
     private volatile boolean hurry;
 
     /** @param plugIns the plug-in kinds and kinds between tiers that the run asked for; no other plug-in may touch its cluster */
@@ -68,30 +68,30 @@ final class RecoveryWatch {
     }
 
     /** Waits until the system's recovery check passes, and records when it first passed since {@link #reset}. */
-    boolean await(Duration patience) {
-        return await(patience, () -> false);
+    boolean await(Duration maxWait) {
+        return await(maxWait, () -> false);
     }
 
     /**
      * @param givesUp is called after each failed check, and ends the wait if it returns true
      */
-    boolean await(Duration patience, BooleanSupplier givesUp) {
-        Await.until(field.clock(), patience, PACE, () -> {
-            amiss = look();
-            looks++;
-            if (amiss.isEmpty()) {
+    boolean await(Duration maxWait, BooleanSupplier givesUp) {
+        Await.until(field.clock(), maxWait, POLL, () -> {
+            problem = probe();
+            polls++;
+            if (problem.isEmpty()) {
                 awaited.clear();
                 recoveredAt = recoveredAt == null ? (Long) (field.clock().nanos() - origin) : recoveredAt;
             }
-            return hurry || amiss.isEmpty() || givesUp.getAsBoolean();
+            return hurry || problem.isEmpty() || givesUp.getAsBoolean();
         });
-        return amiss.isEmpty();
+        return problem.isEmpty();
     }
 
-    private String look() {
+    private String probe() {
         try {
             return field.system()
-                    .recovered(field.cluster(), field.timeout(PATIENCE))
+                    .recovered(field.cluster(), field.timeout(PROBE_TIMEOUT))
                     .orElse("");
         } catch (RuntimeException e) {
             LOG.warn("the recovery check failed", e);
@@ -104,10 +104,10 @@ final class RecoveryWatch {
      *
      * @param healedAt when the last fault was healed; null if there was none
      */
-    Recovery recover(@Nullable Long healedAt, Duration patience, Restarts restarts) {
+    Recovery recover(@Nullable Long healedAt, Duration maxWait, Restarts restarts) {
         long from = healedAt != null ? healedAt : field.clock().nanos() - origin;
         List<String> left = new ArrayList<>();
-        Await.until(field.clock(), patience, PACE, () -> {
+        Await.until(field.clock(), maxWait, POLL, () -> {
             left.clear();
             left.addAll(restore());
             // A second pass confirms the first. It also takes virtual time, on which stored replays depend.
@@ -118,19 +118,19 @@ final class RecoveryWatch {
         });
         boolean healed = left.isEmpty();
         boolean known = recoveredAt != null;
-        looks = 0;
-        boolean recovered = healed && await(patience, restarts::retry);
-        String seen = looks == 1 && !known ? Recovery.AT_FIRST_LOOK : "seen";
-        String detail = recovered ? seen : healed ? amiss : "still in force: " + String.join("; ", left);
+        polls = 0;
+        boolean recovered = healed && await(maxWait, restarts::retry);
+        String seen = polls == 1 && !known ? Recovery.AT_FIRST_LOOK : "seen";
+        String detail = recovered ? seen : healed ? problem : "still in force: " + String.join("; ", left);
         return new Recovery(from, recovered ? recoveredAt : null, field.system().recoveryCriterion(), detail);
     }
 
     /** The earlier result, unless the system was recovered then and no longer is when the open requests have ended. */
-    Recovery confirm(Recovery earlier, Duration patience, BooleanSupplier requestsEnded) {
-        Await.until(field.clock(), OverdueRequests.OPEN_MAX, PACE, () -> hurry || requestsEnded.getAsBoolean());
-        return earlier.recoveredAt() == null || await(patience)
+    Recovery confirm(Recovery earlier, Duration maxWait, BooleanSupplier requestsEnded) {
+        Await.until(field.clock(), OverdueRequests.OPEN_MAX, POLL, () -> hurry || requestsEnded.getAsBoolean());
+        return earlier.recoveredAt() == null || await(maxWait)
                 ? earlier
-                : new Recovery(earlier.healedAt(), null, earlier.criterion(), amiss);
+                : new Recovery(earlier.healedAt(), null, earlier.criterion(), problem);
     }
 
     /** Heals everything once more, and returns the faults that are still active. */

@@ -181,13 +181,13 @@ final class Restarts {
     private void noteRetried(String node, Exits seen) {
         if (isCrash(seen.after.fault) && retried.size() < REMARKS_MAX) {
             List<String> end = LogText.lastMessages(seen.log, Excerpts.LOG_LINES);
-            String said = Stream.concat(end.stream(), end.stream().filter(LogText::isError))
+            String lastLine = Stream.concat(end.stream(), end.stream().filter(LogText::isError))
                     .reduce("nothing", (first, last) -> last);
             Failure failure = seen.failure(node, "");
             retried.putIfAbsent(
-                    Symptoms.folded(said),
+                    Symptoms.folded(lastLine),
                     node + " exited " + (seen.count == 1 ? "once" : seen.count + " times") + " after " + failure.after()
-                            + " and had to be started again; its log says: " + Excerpts.line(said.strip()));
+                            + " and had to be started again; its log says: " + Excerpts.line(lastLine.strip()));
         }
     }
 
@@ -205,10 +205,10 @@ final class Restarts {
             return FailedStarts.of(List.of()); // The other nodes may exit because they miss that one.
         }
         List<Failure> failed = new ArrayList<>();
-        long lately = field.clock().nanos() - waited.toNanos() / EXITS_MIN;
+        long cutoff = field.clock().nanos() - waited.toNanos() / EXITS_MIN;
         exits.forEach((node, seen) -> {
             if (down.contains(node)
-                    && (hasGivenUp() ? seen.givenUp : seen.count >= EXITS_MIN && seen.lastAt >= lately)) {
+                    && (hasGivenUp() ? seen.givenUp : seen.count >= EXITS_MIN && seen.lastAt >= cutoff)) {
                 Duration time = Collections.max(List.of(
                         waited, Duration.ofNanos(seen.lastAt - seen.firstAt).truncatedTo(ChronoUnit.SECONDS)));
                 String how = seen.givenUp

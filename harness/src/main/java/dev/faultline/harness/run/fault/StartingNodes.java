@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  */
 final class StartingNodes {
     private static final Logger LOG = LoggerFactory.getLogger(StartingNodes.class);
-    private static final Duration PACE = Duration.ofMillis(100);
-    private static final Duration COSTLY_PACE = Duration.ofMillis(400);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration SLOW_POLL = Duration.ofMillis(400);
     private static final int STARTS_MAX = 5;
 
     private final Field field;
@@ -47,8 +47,8 @@ final class StartingNodes {
      * The interval for polling a starting node. It is longer if the check starts a program, which competes with the
      * node for CPU time.
      */
-    static Duration pace(Field field, Duration usual) {
-        return field.system().healthApart().isZero() ? usual : COSTLY_PACE;
+    static Duration pollInterval(Field field, Duration base) {
+        return field.system().healthApart().isZero() ? base : SLOW_POLL;
     }
 
     Set<String> names() {
@@ -86,7 +86,7 @@ final class StartingNodes {
             start.answered = Await.until(
                             field.clock(),
                             field.timeout(field.system().restartsWithin()),
-                            pace(field, PACE),
+                            pollInterval(field, POLL),
                             () -> starts.get(name) != start || answers(node))
                     && starts.get(name) == start;
             start.followed = false;

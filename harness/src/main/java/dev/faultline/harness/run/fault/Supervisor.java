@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * has stopped. It has its own thread, because a node must also be restarted while the fault thread waits or heals.
  */
 final class Supervisor {
-    private static final Duration PACE = Duration.ofMillis(250);
-    private static final Duration TO_SETTLE = Duration.ofMinutes(1);
-    private static final Duration TO_STOP = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private final Field field;
     private final Supplier<List<Fault>> imminent;
@@ -49,14 +49,14 @@ final class Supervisor {
 
     void start() {
         if (!nodes.isEmpty()) {
-            thread = new Repeated("restarts", PACE, field.clock(), this::review);
+            thread = new Repeated("restarts", POLL, field.clock(), this::review);
         }
     }
 
     void stop() {
         if (thread != null) {
             thread.end();
-            thread.await(field.timeout(TO_STOP));
+            thread.await(field.timeout(STOP_TIMEOUT));
         }
     }
 
@@ -163,7 +163,7 @@ final class Supervisor {
     /** Waits until each node stays up or down, and returns the others. A single check could miss a crash loop. */
     Set<String> awaitStable(BooleanSupplier givesUp) {
         Map<String, SupervisedNode> unstable = new TreeMap<>(nodes);
-        Await.until(field.clock(), field.timeout(TO_SETTLE), PACE, () -> {
+        Await.until(field.clock(), field.timeout(SETTLE_TIMEOUT), POLL, () -> {
             review();
             unstable.values().removeIf(node -> givesUp.getAsBoolean() || !node.isRestarting());
             return unstable.isEmpty();

@@ -80,26 +80,26 @@ final class CitedStory {
      * violating operations outside faults.
      */
     List<String> rest() {
-        List<String> story =
+        List<String> lines =
                 new ArrayList<>(witness.story().stream().map(TerminalText::line).toList());
         for (Window window : windows) {
             List<Operation> within = culprits.stream()
                     .filter(culprit -> Story.inForce(window, culprit))
                     .toList();
             if (!within.isEmpty()) {
-                story.add(culprits.size() == 1 ? Story.during(window, within.get(0)) : during(window, within));
+                lines.add(culprits.size() == 1 ? Story.during(window, within.get(0)) : during(window, within));
             }
         }
         // A fault can destroy what was acknowledged long before it, so a quiet time says nothing about a loss. It is
         // only named to account for the rest of the operations, after the sentences about those that met a fault.
-        boolean someMetFaults = story.size() > witness.story().size();
+        boolean someMetFaults = lines.size() > witness.story().size();
         if (!hasLosses || (timing.isEmpty() && someMetFaults)) {
-            undisturbed().ifPresent(story::add);
+            undisturbed().ifPresent(lines::add);
         }
         if (hasLosses && timing.isEmpty() && !windows.isEmpty()) {
-            story.add("the times of the lost operations do not single out a fault");
+            lines.add("the times of the lost operations do not single out a fault");
         }
-        return story;
+        return lines;
     }
 
     private String during(Window window, List<Operation> within) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class DeliberateStops {
     /** The greatest distance between a message and its reason. Redis needs the most. */
-    private static final int LINES_APART = 3;
+    private static final int CONTEXT_LINES = 3;
 
     private static final Pattern DISK_ERROR =
             Pattern.compile("(?i)no space left on device|input/output error|unable to write .{0,40}to disk");
@@ -31,7 +31,8 @@ final class DeliberateStops {
             for (String line = reader.readLine(); line != null; line = reader.readLine(), number++) {
                 boolean defect = ErrorReactions.showsDefect(line);
                 if (defect || DISK_ERROR.matcher(line).find()) {
-                    (defect ? nearDefect : nearError).set(Math.max(0, number - LINES_APART), number + LINES_APART + 1);
+                    (defect ? nearDefect : nearError)
+                            .set(Math.max(0, number - CONTEXT_LINES), number + CONTEXT_LINES + 1);
                 }
             }
         }

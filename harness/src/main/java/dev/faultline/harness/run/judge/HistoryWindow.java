@@ -61,7 +61,7 @@ public final class HistoryWindow {
     private final List<Line> kept = new ArrayList<>();
     private final Map<String, Counts> counts = new TreeMap<>();
     private final Set<String> served = new HashSet<>();
-    private final Set<String> aroundTrouble = new HashSet<>();
+    private final Set<String> nearFailure = new HashSet<>();
     private long from;
     private long violated;
 
@@ -123,11 +123,11 @@ public final class HistoryWindow {
         lines.add(line);
         if (line.place() == extent.last) {
             inUse.remove(line.key());
-            judge(lines);
+            checkLines(lines);
         }
     }
 
-    private void judge(List<Line> lines) {
+    private void checkLines(List<Line> lines) {
         long first = lines.get(0).nanos();
         long last = lines.get(lines.size() - 1).nanos();
         Stream<Window> meanwhile = faults.faults().stream()
@@ -136,7 +136,7 @@ public final class HistoryWindow {
         Verdict verdict = DamagedData.find(history).map(Finding::verdict).orElseGet(() -> checker.check(history));
         if ((verdict instanceof Invalid && violated++ < VIOLATED_KEPT) || verdict instanceof Unknown) {
             kept.addAll(lines);
-            meanwhile.forEach(fault -> aroundTrouble.add(fault.name()));
+            meanwhile.forEach(fault -> nearFailure.add(fault.name()));
         } else {
             OperationsBeforeWindow.count(history, counts);
             served.addAll(serves.apply(history));
@@ -170,7 +170,7 @@ public final class HistoryWindow {
         List<Window> shown = faults.faults().stream()
                 .filter(fault -> fault.healEnd() == null
                         || fault.healEnd() > from
-                        || aroundTrouble.contains(fault.name())
+                        || nearFailure.contains(fault.name())
                         || fault.proof() == null
                         || !fault.proof().proved())
                 .toList();

@@ -35,7 +35,7 @@ final class KeyedLines {
 
     /** Returns false if a line is damaged or an operation has no key. A truncated last line is skipped. */
     static boolean read(Path file, Consumer<Line> each) throws IOException {
-        Map<@Nullable Object, Object> asked = new HashMap<>();
+        Map<@Nullable Object, Object> pending = new HashMap<>();
         try (BufferedReader in =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             long place = 0;
@@ -47,7 +47,7 @@ final class KeyedLines {
                 if (NEMESIS.equals(event.get(PROCESS))) {
                     continue;
                 }
-                Object key = key(event, asked);
+                Object key = key(event, pending);
                 if (key == null || !(event.get(TIME) instanceof Long nanos)) {
                     return false;
                 }
@@ -58,12 +58,12 @@ final class KeyedLines {
     }
 
     /** Uses the invocation's key. A completion with a different key is left for the checker to report. */
-    private static @Nullable Object key(Map<?, ?> event, Map<@Nullable Object, Object> asked) {
+    private static @Nullable Object key(Map<?, ?> event, Map<@Nullable Object, Object> pending) {
         if (!INVOKE.equals(event.get(TYPE))) {
-            return asked.remove(event.get(PROCESS));
+            return pending.remove(event.get(PROCESS));
         }
         Object key = event.get(VALUE) instanceof List<?> pair && !pair.isEmpty() ? pair.get(0) : null;
-        return key != null && asked.put(event.get(PROCESS), key) == null ? key : null;
+        return key != null && pending.put(event.get(PROCESS), key) == null ? key : null;
     }
 
     private static @Nullable Map<?, ?> parsed(String text) {

@@ -81,7 +81,7 @@ public record OperationsBeforeWindow(
     }
 
     /** The sentence that says what the metrics omit, if they omit anything. */
-    Stream<String> told() {
+    Stream<String> describe() {
         return operations.isEmpty()
                 ? Stream.empty()
                 : Stream.of(String.format(

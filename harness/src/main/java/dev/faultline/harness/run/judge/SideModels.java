@@ -24,9 +24,9 @@ public final class SideModels implements SideModel {
     public static final String LINEARIZABLE = "linearizable";
 
     /** Longer histories take too long to check again for every side. */
-    private static final int MOST_EVENTS = 200_000;
+    private static final int EVENTS_MAX = 200_000;
 
-    private static final int MOST_SIDES = 40;
+    private static final int SIDES_MAX = 40;
 
     private static final Set<String> MODELS = Set.of(LINEARIZABLE, Regularity.NAME);
 
@@ -63,7 +63,7 @@ public final class SideModels implements SideModel {
         if (whole instanceof Valid) {
             return model;
         }
-        if (!(whole instanceof Invalid) || history.size() > MOST_EVENTS || checked++ >= MOST_SIDES) {
+        if (!(whole instanceof Invalid) || history.size() > EVENTS_MAX || checked++ >= SIDES_MAX) {
             return null;
         }
         Verdict verdict = workload.checker(options).check(part.get());

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * that shows its loss. A node that only refuses, as a replica that serves no clients does, is not silent, but the verdict names it.
  */
 public final class SilentReplicas {
-    private static final long ROUNDS_APART_NANOS = 1_000_000_000;
+    private static final long ROUND_GAP_NANOS = 1_000_000_000;
 
     private SilentReplicas() {}
 
@@ -45,7 +45,7 @@ public final class SilentReplicas {
             boolean overtaken = !read.isOk()
                     && read.completedAt() >= 0
                     && lastRefusal.getOrDefault(String.valueOf(read.node()), 0L)
-                            >= read.completedAt() + ROUNDS_APART_NANOS;
+                            >= read.completedAt() + ROUND_GAP_NANOS;
             if (read.node() != null && !overtaken) {
                 (read.isOk() ? answered : read.outcome() == Outcome.FAIL ? refusing : silent).add(read.node());
             }

@@ -45,7 +45,7 @@ final class Story {
     }
 
     private static String impossible(LinearizabilityWitness witness) {
-        if (madeUp(witness)) {
+        if (isUnwritten(witness)) {
             return ", a value that no client had written";
         }
         Operation newer = newer(witness);
@@ -61,7 +61,7 @@ final class Story {
     }
 
     /** Whether the observed value is neither the initial value nor that of any write. */
-    private static boolean madeUp(LinearizabilityWitness witness) {
+    private static boolean isUnwritten(LinearizabilityWitness witness) {
         Staleness staleness = witness.staleness();
         return staleness != null && staleness.needed() != null && staleness.writer() == null;
     }
@@ -81,7 +81,7 @@ final class Story {
         List<Operation> core = witness.core();
         if (staleness == null
                 || newer == null
-                || madeUp(witness)
+                || isUnwritten(witness)
                 || core.stream().anyMatch(step -> step.invokedRank() == newer.invokedRank())) {
             return core;
         }
@@ -111,34 +111,33 @@ final class Story {
      * @param more how many other keys are violated
      */
     static List<String> rest(LinearizabilityWitness witness, int more, FaultsRecord faults) {
-        List<String> story = new ArrayList<>();
-        Operation misfit = witness.misfit();
-        story.add(
-                call(misfit) + " from " + seconds(misfit.invokedAt()) + " to " + seconds(misfit.completedAt()) + " s");
+        List<String> lines = new ArrayList<>();
+        Operation badOp = witness.misfit();
+        lines.add(call(badOp) + " from " + seconds(badOp.invokedAt()) + " to " + seconds(badOp.completedAt()) + " s");
         Operation newer = newer(witness);
-        if (newer == null || madeUp(witness)) {
-            story.add("no order of the operations allows it: " + witness.deadEnd());
+        if (newer == null || isUnwritten(witness)) {
+            lines.add("no order of the operations allows it: " + witness.deadEnd());
         } else {
-            story.add("but " + completed(newer) + " at " + seconds(newer.completedAt()) + " s" + NOT_RESTORED);
-            faultAfter(newer, misfit, faults).ifPresent(story::add);
+            lines.add("but " + completed(newer) + " at " + seconds(newer.completedAt()) + " s" + NOT_RESTORED);
+            faultAfter(newer, badOp, faults).ifPresent(lines::add);
         }
         faults.faults().stream()
-                .filter(window -> inForce(window, misfit))
-                .forEach(window -> story.add(during(window, misfit)));
+                .filter(window -> inForce(window, badOp))
+                .forEach(window -> lines.add(during(window, badOp)));
         if (more > 0) {
-            story.add(more == 1 ? "1 more key is not linearizable" : more + " more keys are not linearizable");
+            lines.add(more == 1 ? "1 more key is not linearizable" : more + " more keys are not linearizable");
         }
-        return story;
+        return lines;
     }
 
     /**
      * The fault that came between a write and the operation that missed it. Of several, the times point to the first only
      * if it followed the write closely.
      */
-    private static Optional<String> faultAfter(Operation write, Operation misfit, FaultsRecord faults) {
+    private static Optional<String> faultAfter(Operation write, Operation badOp, FaultsRecord faults) {
         List<Window> between = faults.faults().stream()
                 .filter(window ->
-                        LossTiming.onset(window) >= write.completedAt() && window.began() <= misfit.invokedAt())
+                        LossTiming.onset(window) >= write.completedAt() && window.began() <= badOp.invokedAt())
                 .sorted(Comparator.comparingLong(LossTiming::onset))
                 .toList();
         if (between.isEmpty() || write.function().equals("read")) {
@@ -155,20 +154,20 @@ final class Story {
         return operation.completedAt() >= window.injectStart() && operation.invokedAt() <= end;
     }
 
-    static String during(Window window, Operation misfit) {
+    static String during(Window window, Operation badOp) {
         FaultsRecord.Proof proof = window.proof();
-        String proven = proof != null && proved(window, misfit)
+        String proven = proof != null && proved(window, badOp)
                 ? "; the fault is proved for that time: " + proof.summary()
                 : "; the fault is not proved for that time";
         boolean noSides =
                 window.traits().blocksLinks() && window.sides().isEmpty(); // in a ring each node sees a majority
         // Where no nodes are bound to serve, a majority may be left that is too few for this system.
-        List<String> majority = window.majorityDuring(misfit.invokedAt(), misfit.completedAt());
+        List<String> majority = window.majorityDuring(badOp.invokedAt(), badOp.completedAt());
         String lack = majority.isEmpty() ? " with too few nodes for a quorum" : " without a majority";
-        String hit = UnknownNode.is(misfit.node()) || noSides || majority.contains(misfit.node())
+        String hit = UnknownNode.is(badOp.node()) || noSides || majority.contains(badOp.node())
                 ? ""
-                : (window.majority().contains(misfit.node()) ? ", with other faults leaving " : ", leaving ")
-                        + misfit.node()
+                : (window.majority().contains(badOp.node()) ? ", with other faults leaving " : ", leaving ")
+                        + badOp.node()
                         + lack;
         return inForce(window, hit) + proven;
     }

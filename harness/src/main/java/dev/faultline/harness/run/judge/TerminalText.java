@@ -25,8 +25,8 @@ public final class TerminalText {
     }
 
     /** Returns a verdict's story without the proofs of faults, and without the line that repeats the verdict's sentence. */
-    public static List<String> shortStory(List<String> story) {
-        return story.stream()
+    public static List<String> shortStory(List<String> lines) {
+        return lines.stream()
                 .filter(line -> !line.endsWith(Story.NOT_RESTORED))
                 .map(line -> line.replaceFirst("; the fault is proved for (that time|those times): .*", "")
                         .replaceFirst("(; the fault is proved for \\d+ of them): .*", "$1"))

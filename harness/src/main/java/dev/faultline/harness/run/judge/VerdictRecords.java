@@ -90,8 +90,8 @@ public final class VerdictRecords {
         }
         // A workload's checker may remark that a difference is allowed, which only holds if the run is valid.
         Stream<String> remarks = difference.isEmpty() || verdict instanceof Valid ? remarks() : Stream.empty();
-        List<String> story = Stream.concat(remarks, further()).toList();
-        return new VerdictRecord(verdict.word(), sentence, story, found(), List.of(), counts, millis);
+        List<String> lines = Stream.concat(remarks, further()).toList();
+        return new VerdictRecord(verdict.word(), sentence, lines, found(), List.of(), counts, millis);
     }
 
     /**
@@ -133,7 +133,7 @@ public final class VerdictRecords {
                 .filter(Invalid.class::isInstance)
                 .skip(1)
                 .map(VerdictRecords::reason);
-        return Stream.concat(reasons, earlier.told());
+        return Stream.concat(reasons, earlier.describe());
     }
 
     /** Builds a record from the operations that this witness cites and all those that the checker found to be lost. */
@@ -165,22 +165,22 @@ public final class VerdictRecords {
                 .map(f -> new Found(
                         f.checker(),
                         f.verdict().word(),
-                        f.verdict() instanceof Valid ? figures(f.details()) : reason(f.verdict()),
+                        f.verdict() instanceof Valid ? formatCounts(f.details()) : reason(f.verdict()),
                         f.details()))
                 .toList();
     }
 
     /** What a checker counted, in one line. */
-    private static String figures(Map<String, Object> details) {
+    private static String formatCounts(Map<String, Object> details) {
         return details.entrySet().stream()
                 .filter(detail ->
                         detail.getValue() instanceof Number && !detail.getKey().equals("peakBytes"))
-                .map(detail -> figure(((Number) detail.getValue()).longValue(), detail.getKey()))
+                .map(detail -> format(((Number) detail.getValue()).longValue(), detail.getKey()))
                 .collect(Collectors.joining(", "));
     }
 
     /** Makes the leading noun singular for a count of one: {@code 2 faults proved}, {@code 1 fault proved}. */
-    private static String figure(long count, String name) {
+    private static String format(long count, String name) {
         return String.format(
                 Locale.ROOT, "%,d %s", count, count == 1 ? name.replaceFirst("^(\\w+[^s\\W])s\\b", "$1") : name);
     }

@@ -30,12 +30,12 @@ public final class LiveJudge {
     /** A backlog of this many events means that the check cannot keep up. */
     private static final int WAITING_MAX = 2_000_000;
 
-    private final OnlineJudge judge;
+    private final OnlineJudge online;
     private final long limitNanos;
     private final Object notes = new Object();
     private List<Note> waiting = new ArrayList<>();
     private volatile boolean givenUp;
-    private long judgedTo;
+    private long checkedTo;
     private long operations;
     private List<String> forgotten = List.of();
     private @Nullable Long endedAt;
@@ -48,8 +48,8 @@ public final class LiveJudge {
      */
     public record Found(String violation, long nanos) {}
 
-    private LiveJudge(OnlineJudge judge, long limitNanos) {
-        this.judge = judge;
+    private LiveJudge(OnlineJudge online, long limitNanos) {
+        this.online = online;
         this.limitNanos = limitNanos;
     }
 
@@ -59,7 +59,7 @@ public final class LiveJudge {
      * @param limitNanos the planned end of the load
      */
     public static Optional<LiveJudge> of(Checker checker, long limitNanos) {
-        return OnlineJudge.of(checker).map(judge -> new LiveJudge(judge, limitNanos));
+        return OnlineJudge.of(checker).map(online -> new LiveJudge(online, limitNanos));
     }
 
     /** What to tell the user if a violation cannot stop a run of this workload. */
@@ -135,9 +135,9 @@ public final class LiveJudge {
             return;
         }
         try {
-            some.forEach(note -> judge.add(note.event()));
-            Optional<String> violation = judge.judge(growth);
-            tell(some);
+            some.forEach(note -> online.add(note.event()));
+            Optional<String> violation = online.judge(growth);
+            feed(some);
             violation.ifPresent(sentence -> found = new Found(sentence, now));
         } catch (RuntimeException e) {
             LOG.warn("the run cannot be checked while it is running", e); // it is still checked at the end
@@ -145,12 +145,12 @@ public final class LiveJudge {
         }
     }
 
-    private synchronized void tell(List<Note> some) {
+    private synchronized void feed(List<Note> some) {
         operations += some.stream().filter(note -> note.completion == null).count();
-        if (!some.isEmpty() && !judge.isBehind()) {
-            judgedTo = some.get(some.size() - 1).nanos;
+        if (!some.isEmpty() && !online.isBehind()) {
+            checkedTo = some.get(some.size() - 1).nanos;
         }
-        forgotten = judge.forgotten();
+        forgotten = online.forgotten();
     }
 
     /** The first violation, once there is one; from any thread. */
@@ -176,7 +176,7 @@ public final class LiveJudge {
             untold.add("the rest of the run is checked when it ends");
         }
         return new LiveRecord(
-                judgedTo,
+                checkedTo,
                 operations,
                 known == null ? null : known.violation(),
                 known == null ? null : Long.valueOf(known.nanos()),

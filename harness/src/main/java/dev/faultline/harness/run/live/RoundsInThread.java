@@ -18,12 +18,12 @@ public final class RoundsInThread implements Rounds {
     /** A fraction of one CPU's time. */
     private static final double SHARE = 0.2;
 
-    private static final long REST_LEAST_NANOS = 250_000_000;
-    private static final long TELL_EVERY_NANOS = 1_000_000_000;
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long REST_NANOS_MIN = 250_000_000;
+    private static final long SAVE_EVERY_NANOS = 1_000_000_000;
+    private static final long TIMEOUT_SECONDS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(RoundsInThread.class);
 
-    private final LiveJudge judge;
+    private final LiveJudge checker;
     private final Scheduler scheduler;
     private final Path file;
     private final CountDownLatch over = new CountDownLatch(1);
@@ -33,8 +33,8 @@ public final class RoundsInThread implements Rounds {
      * @param file where the live check writes its progress
      */
     @SuppressWarnings("ThreadPriorityCheck") // the priority is only a hint; the sleeps enforce the limit
-    public RoundsInThread(LiveJudge judge, Scheduler scheduler, Path file) {
-        this.judge = judge;
+    public RoundsInThread(LiveJudge checker, Scheduler scheduler, Path file) {
+        this.checker = checker;
         this.scheduler = scheduler;
         this.file = file;
         thread.setDaemon(true);
@@ -44,17 +44,17 @@ public final class RoundsInThread implements Rounds {
 
     private void work() {
         try {
-            long told = 0;
-            long rest = REST_LEAST_NANOS;
+            long savedAt = 0;
+            long rest = REST_NANOS_MIN;
             while (!over.await(rest, TimeUnit.NANOSECONDS)) {
                 long before = ProcessorTime.nanos();
-                judge.round(0, scheduler.nanos());
+                checker.round(0, scheduler.nanos());
                 long cost = ProcessorTime.nanos() - before;
-                rest = Math.max(REST_LEAST_NANOS, Math.round(cost * (1 / SHARE - 1)));
+                rest = Math.max(REST_NANOS_MIN, Math.round(cost * (1 / SHARE - 1)));
                 long now = scheduler.nanos();
-                if (now - told >= TELL_EVERY_NANOS || judge.found().isPresent()) {
-                    told = now;
-                    tell();
+                if (now - savedAt >= SAVE_EVERY_NANOS || checker.found().isPresent()) {
+                    savedAt = now;
+                    save();
                 }
             }
         } catch (InterruptedException e) {
@@ -62,9 +62,9 @@ public final class RoundsInThread implements Rounds {
         }
     }
 
-    private void tell() {
+    private void save() {
         try {
-            Json.write(file, judge.record());
+            Json.write(file, checker.record());
         } catch (UncheckedIOException e) {
             LOG.warn("{} cannot be written", file, e); // only an unwritable history ends the run
         }
@@ -74,10 +74,10 @@ public final class RoundsInThread implements Rounds {
     public void close() {
         over.countDown();
         try {
-            thread.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+            thread.join(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        tell();
+        save();
     }
 }

@@ -13,7 +13,7 @@ public final class RoundsInTurns implements Rounds {
     private static final long EVERY_NANOS = 500_000_000;
     private static final double GROWTH = 0.1;
 
-    private final LiveJudge judge;
+    private final LiveJudge checker;
     private final Scheduler scheduler;
     private final Path file;
     private boolean over;
@@ -21,8 +21,8 @@ public final class RoundsInTurns implements Rounds {
     /**
      * @param file where the live check writes its result when it is closed
      */
-    public RoundsInTurns(LiveJudge judge, Scheduler scheduler, Path file) {
-        this.judge = judge;
+    public RoundsInTurns(LiveJudge checker, Scheduler scheduler, Path file) {
+        this.checker = checker;
         this.scheduler = scheduler;
         this.file = file;
         next();
@@ -31,7 +31,7 @@ public final class RoundsInTurns implements Rounds {
     private void next() {
         scheduler.at(scheduler.nanos() + EVERY_NANOS, () -> {
             if (!over) {
-                judge.round(GROWTH, scheduler.nanos());
+                checker.round(GROWTH, scheduler.nanos());
                 next();
             }
         });
@@ -40,6 +40,6 @@ public final class RoundsInTurns implements Rounds {
     @Override
     public void close() {
         over = true;
-        Json.write(file, judge.record());
+        Json.write(file, checker.record());
     }
 }

@@ -12,12 +12,12 @@ public record Burst(String name, long began, long ended) {
 
     /** This burst, prolonged until goodput was back. Only an open loop measures that. */
     public Burst untilWorkedOff(List<Overload> overloads) {
-        long calm = overloads.stream()
+        long quiet = overloads.stream()
                 .filter(overload -> overload.burst() && overlaps(overload.began(), overload.ended()))
                 .mapToLong(overload -> overload.outcome().equals(Overload.RECOVERED) && overload.recoveryNanos() != null
                         ? overload.ended() + overload.recoveryNanos()
                         : overload.until())
                 .reduce(ended, Math::max);
-        return new Burst(name, began, calm);
+        return new Burst(name, began, quiet);
     }
 }

@@ -127,8 +127,8 @@ public record LoadRecord(
         }
 
         /** The same counts with this result. */
-        public Kind withResult(State state, Attempts lately, @Nullable String lastError, List<String> nodes) {
-            return new Kind(name, state, before, lately, lastError, nodes, counts);
+        public Kind withResult(State state, Attempts recent, @Nullable String lastError, List<String> nodes) {
+            return new Kind(name, state, before, recent, lastError, nodes, counts);
         }
     }
 

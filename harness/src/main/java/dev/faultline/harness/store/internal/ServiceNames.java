@@ -55,30 +55,30 @@ public record ServiceNames(Topology topology) {
 
     /** The faults with service names in their summaries and in those of their proofs. Lists of nodes keep n1, n2. */
     public FaultsRecord in(FaultsRecord faults) {
-        return worded(faults, fault -> in(fault.summary()));
+        return reworded(faults, fault -> in(fault.summary()));
     }
 
     /** The same for a verdict, which has no other place to say which service led when a fault began. */
     public FaultsRecord withLeaders(FaultsRecord faults) {
-        return worded(
+        return reworded(
                 faults,
                 fault -> in(fault.summary())
                         + (fault.leaders().isEmpty() ? "" : ", with " + of(fault.leaders()) + " as leader"));
     }
 
-    private FaultsRecord worded(FaultsRecord faults, Function<Window, String> summary) {
+    private FaultsRecord reworded(FaultsRecord faults, Function<Window, String> summary) {
         if (topology.members().isEmpty()) {
             return faults;
         }
         return new FaultsRecord(
                 faults.faults().stream()
-                        .map(fault -> worded(fault, summary.apply(fault)))
+                        .map(fault -> reworded(fault, summary.apply(fault)))
                         .toList(),
                 faults.recovery(),
                 faults.incidents());
     }
 
-    private Window worded(Window fault, String summary) {
+    private Window reworded(Window fault, String summary) {
         Proof proof = fault.proof();
         return new Window(
                 fault.name(),

@@ -101,8 +101,8 @@ public final class Symptoms {
     public static List<String> ofDoubts(VerdictRecord verdict) {
         return verdict.findings().stream()
                 .filter(found -> found.kind() == VerdictKind.UNKNOWN)
-                .flatMap(found -> found.details().get(DOUBTS) instanceof List<?> doubts
-                        ? doubts.stream().map(String::valueOf)
+                .flatMap(found -> found.details().get(DOUBTS) instanceof List<?> causes
+                        ? causes.stream().map(String::valueOf)
                         : Stream.of(found.checker() + ": unknown"))
                 .toList();
     }

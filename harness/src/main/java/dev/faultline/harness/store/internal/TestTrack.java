@@ -157,13 +157,13 @@ public record TestTrack(String test, List<Session> sessions) {
         int returned = seen.returned();
         boolean current = latest == sessions.size() - 1;
         long runs = seen.runs();
-        String story = "Seen in " + runs + (runs == 1 ? " run, on " : " runs, first on ") + dayAndChanges(first) + ".";
+        String text = "Seen in " + runs + (runs == 1 ? " run, on " : " runs, first on ") + dayAndChanges(first) + ".";
         if (current && returned != first) {
-            story += " It returned on " + dayAndChanges(returned) + ".";
+            text += " It returned on " + dayAndChanges(returned) + ".";
         } else if (!current && latest != first) {
-            story += " Last seen on " + sessions.get(latest).day() + ".";
+            text += " Last seen on " + sessions.get(latest).day() + ".";
         }
-        return new Problem(seen.verdict().toUpperCase(Locale.ROOT) + " " + String.join(", ", symptoms), story, current);
+        return new Problem(seen.verdict().toUpperCase(Locale.ROOT) + " " + String.join(", ", symptoms), text, current);
     }
 
     private String dayAndChanges(int index) {

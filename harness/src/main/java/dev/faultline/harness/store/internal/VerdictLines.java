@@ -27,9 +27,9 @@ public final class VerdictLines {
     }
 
     /** The leads, these lines of the story, the claims and the advice. */
-    public static List<String> of(VerdictRecord verdict, List<String> story) {
+    public static List<String> of(VerdictRecord verdict, List<String> explanation) {
         List<String> lines = new ArrayList<>(leads(verdict));
-        story.stream().filter(line -> !line.equals(verdict.clue())).forEach(lines::add);
+        explanation.stream().filter(line -> !line.equals(verdict.clue())).forEach(lines::add);
         if (!verdict.claims().isEmpty()) {
             lines.add(Stream.of(State.VIOLATED, State.NOT_SHOWN, State.SHOWN)
                     .flatMap(state -> claims(verdict, state).stream())

@@ -46,9 +46,9 @@ public final class Abilities {
         if (Arrays.stream(Ability.values()).noneMatch(ability -> ability.isNeededBy(kinds))) {
             return reasons;
         }
-        nodeImage().map(this::tried).orElseGet(this::byProcessor).forEach((ability, said) -> {
+        nodeImage().map(this::tried).orElseGet(this::byProcessor).forEach((ability, reason) -> {
             if (ability.isNeededBy(kinds)) {
-                ability.faults().forEach(fault -> reasons.put(fault, ability.lack(said)));
+                ability.faults().forEach(fault -> reasons.put(fault, ability.lack(reason)));
             }
         });
         return reasons;
@@ -85,11 +85,12 @@ public final class Abilities {
         try {
             Map<Ability, String> lacks = KernelTrial.lacks(machine, node.get());
             return Arrays.stream(Ability.values())
-                    .map(ability -> lacks.containsKey(ability) ? ability.lacking(lacks.get(ability)) : ability.there())
+                    .map(ability ->
+                            lacks.containsKey(ability) ? ability.lacking(lacks.get(ability)) : ability.present())
                     .toList();
         } catch (ProvisioningException e) {
-            String said = String.valueOf(e.getMessage());
-            return List.of(Finding.missing("containers", said, EngineNature.help(said)));
+            String reason = String.valueOf(e.getMessage());
+            return List.of(Finding.missing("containers", reason, EngineNature.help(reason)));
         }
     }
 }

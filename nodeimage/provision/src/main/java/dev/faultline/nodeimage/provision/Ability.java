@@ -72,33 +72,33 @@ enum Ability {
     }
 
     /** Explains why the faults are unavailable, and gives the remedy. */
-    String lack(String said) {
-        return said + "; " + adviceFor(said);
+    String lack(String reason) {
+        return reason + "; " + adviceFor(reason);
     }
 
-    private String adviceFor(String said) {
-        if (said.equals(NO_RESULT)) {
+    private String adviceFor(String reason) {
+        if (reason.equals(NO_RESULT)) {
             return "check that `docker run` shows the output of a container";
         }
-        return this == CLOCK && said.contains("x86_64") ? "use a machine with an x86_64 or arm64 processor" : advice;
+        return this == CLOCK && reason.contains("x86_64") ? "use a machine with an x86_64 or arm64 processor" : advice;
     }
 
     static String orAvoid(String advice, List<String> faults) {
         return advice + ", or avoid these faults: " + String.join(", ", faults).replace('/', ' ');
     }
 
-    Finding there() {
+    Finding present() {
         return Finding.ok(finding, meaning);
     }
 
-    Finding lacking(String said) {
+    Finding lacking(String reason) {
         if (advice.isEmpty()) {
-            String state = said.equals(NO_RESULT) ? "not checked" : "not in this kernel";
-            return Finding.ok(finding, state + ", and no fault needs it (" + said + ")");
+            String state = reason.equals(NO_RESULT) ? "not checked" : "not in this kernel";
+            return Finding.ok(finding, state + ", and no fault needs it (" + reason + ")");
         }
         return this == RULES
-                ? Finding.missing(finding, said, adviceFor(said))
-                : Finding.warning(finding, said, orAvoid(adviceFor(said), faults()));
+                ? Finding.missing(finding, reason, adviceFor(reason))
+                : Finding.warning(finding, reason, orAvoid(adviceFor(reason), faults()));
     }
 
     Finding untried() {

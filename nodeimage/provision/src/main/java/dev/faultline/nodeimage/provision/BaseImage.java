@@ -85,9 +85,9 @@ final class BaseImage {
         Path tar = scratch.resolve("base.tar");
         try {
             Command make = new EnvironmentProxies(machine).onto(recipe(tar.toString()));
-            Result made = machine.run(make);
-            if (!made.ok()) {
-                throw ProvisioningException.of("building a Debian base image", make, made);
+            Result built = machine.run(make);
+            if (!built.ok()) {
+                throw ProvisioningException.of("building a Debian base image", make, built);
             }
             Command load = Command.of("docker", "import", "--change", "CMD [\"bash\"]", tar.toString(), ours())
                     .within(Duration.ofMinutes(5));

@@ -130,8 +130,8 @@ final class Engine {
             Duration waited = Duration.ofNanos(machine.nanos() - started);
             boolean died = waited.compareTo(APPEARANCE) > 0 && !machine.exists(SYSTEMD) && !machine.runs("dockerd");
             if (died || waited.compareTo(START) > 0) {
-                List<String> said = new Result(1, machine.read(LOG).orElse(""), "").lastLines(12);
-                throw new ProvisioningException("the Docker engine does not start; its log is " + LOG, said);
+                List<String> output = new Result(1, machine.read(LOG).orElse(""), "").lastLines(12);
+                throw new ProvisioningException("the Docker engine does not start; its log is " + LOG, output);
             }
             machine.pause(Duration.ofMillis(100));
         }

@@ -75,7 +75,7 @@ final class EngineExamination {
     }
 
     private static Finding image(String name, Optional<String> image) {
-        return image.map(there -> Finding.ok(name, there))
+        return image.map(found -> Finding.ok(name, found))
                 .orElseGet(() -> Finding.warning(name, "not built yet", "run ./faultline provision"));
     }
 

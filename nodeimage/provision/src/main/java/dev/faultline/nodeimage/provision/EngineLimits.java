@@ -52,8 +52,8 @@ final class EngineLimits {
         }
         // An engine that supports the call reports that the container does not exist.
         Result update = machine.run(Command.of("docker", "update", "--cpu-quota", "-1", "faultline-no-container"));
-        String said = update.lastLine().toLowerCase(Locale.ROOT);
-        return said.endsWith("not found") && !said.contains("container")
+        String output = update.lastLine().toLowerCase(Locale.ROOT);
+        return output.endsWith("not found") && !output.contains("container")
                 ? Optional.of(Finding.warning(
                         NAME,
                         "the container engine cannot change the limits of a running container",

@@ -59,16 +59,17 @@ record EngineNature(String name, boolean rootless, String groups, boolean armour
         of(machine).filter(EngineNature::isUnusual).ifPresent(engine -> {
             Result result = KernelTrial.start(machine, nodeImage);
             if (!result.ok()) {
-                String said = result.lastLine();
-                throw new ProvisioningException("%s cannot run containers: %s; %s".formatted(engine, said, help(said)));
+                String output = result.lastLine();
+                throw new ProvisioningException(
+                        "%s cannot run containers: %s; %s".formatted(engine, output, help(output)));
             }
         });
     }
 
     /** The remedy for an error that the engine reported when starting a container. */
-    static String help(String said) {
+    static String help(String output) {
         return HELP.entrySet().stream()
-                .filter(known -> said.contains(known.getKey()))
+                .filter(known -> output.contains(known.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse("fix the container engine, or choose another with DOCKER_HOST");

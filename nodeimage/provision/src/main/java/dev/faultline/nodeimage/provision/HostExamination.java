@@ -83,14 +83,14 @@ final class HostExamination {
         if (!available.find()) {
             return Finding.warning("memory", "unknown", "make sure that 2 GiB are free");
         }
-        return room("memory", Long.parseLong(available.group(1)) * 1024, 2);
+        return freeSpace("memory", Long.parseLong(available.group(1)) * 1024, 2);
     }
 
     private Finding disk() {
-        return room("disk", machine.freeBytes(ENGINE_DATA), 3);
+        return freeSpace("disk", machine.freeBytes(ENGINE_DATA), 3);
     }
 
-    private static Finding room(String name, long bytes, int gibNeeded) {
+    private static Finding freeSpace(String name, long bytes, int gibNeeded) {
         String seen = "%d.%d GiB free".formatted(bytes / GIB, bytes % GIB * 10 / GIB);
         return bytes >= gibNeeded * GIB
                 ? Finding.ok(name, seen)

@@ -9,7 +9,7 @@ import java.time.Duration;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class ImageFolder {
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private ImageFolder() {}
 
@@ -25,13 +25,13 @@ public final class ImageFolder {
     /** Docker copies files only from containers, so this creates one but never starts it. */
     static void copy(Machine machine, String image, String folder, Path to) {
         Result created = machine.run(
-                Command.of("docker", "create", "--entrypoint", "none", image).within(PATIENCE));
+                Command.of("docker", "create", "--entrypoint", "none", image).within(TIMEOUT));
         if (!created.ok()) {
             throw new ProvisioningException("image " + image + " cannot be read: " + created.lastLine());
         }
         String container = created.text();
         Result copied = machine.run(Command.of("docker", "cp", container + ":" + folder + "/.", to.toString())
-                .within(PATIENCE));
+                .within(TIMEOUT));
         Result removed = machine.run(Command.of("docker", "rm", "--volumes", container));
         if (!copied.ok()) {
             throw new ProvisioningException(folder + " of image " + image + " cannot be read: " + copied.lastLine());

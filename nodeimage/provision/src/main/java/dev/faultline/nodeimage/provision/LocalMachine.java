@@ -28,9 +28,9 @@ final class LocalMachine implements Machine {
             // this process is killed.
             Path out = Files.createTempFile("faultline", ".out");
             Path err = Files.createTempFile("faultline", ".err");
-            try (FileChannel said = FileChannel.open(out);
+            try (FileChannel output = FileChannel.open(out);
                     FileChannel complained = FileChannel.open(err)) {
-                return run(command, out, err, said, complained);
+                return run(command, out, err, output, complained);
             } finally {
                 Files.deleteIfExists(out);
                 Files.deleteIfExists(err);
@@ -40,7 +40,7 @@ final class LocalMachine implements Machine {
         }
     }
 
-    private Result run(Command command, Path out, Path err, FileChannel said, FileChannel complained)
+    private Result run(Command command, Path out, Path err, FileChannel output, FileChannel complained)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words())
                 .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
@@ -62,11 +62,11 @@ final class LocalMachine implements Machine {
         hook(alongWithUs, process, command);
         boolean ended;
         try {
-            ended = await(process, command, said, complained);
+            ended = await(process, command, output, complained);
         } finally {
             unhook(alongWithUs);
         }
-        Result result = new Result(ended ? process.exitValue() : Result.TIMED_OUT, text(said), text(complained));
+        Result result = new Result(ended ? process.exitValue() : Result.TIMED_OUT, text(output), text(complained));
         log.debug("{} -> {} after {} ms", command, result.exit(), (nanos() - started) / 1_000_000);
         return result;
     }

@@ -21,9 +21,9 @@ final class PodmanCommand {
 
     /** Returns empty if the command is Docker's own or is not installed. */
     static Optional<PodmanCommand> of(Machine machine) {
-        String said = machine.run(Command.of("docker", "--version")).text();
-        return said.startsWith("podman version ")
-                ? Optional.of(new PodmanCommand(machine, said.substring("podman version ".length())))
+        String output = machine.run(Command.of("docker", "--version")).text();
+        return output.startsWith("podman version ")
+                ? Optional.of(new PodmanCommand(machine, output.substring("podman version ".length())))
                 : Optional.empty();
     }
 
@@ -47,11 +47,11 @@ final class PodmanCommand {
         String socket = info[3].replace("unix://", "");
         String start =
                 info[1].equals("true") ? "systemctl --user start podman.socket" : "systemctl start podman.socket";
-        String said = "export DOCKER_HOST=unix://" + socket;
+        String output = "export DOCKER_HOST=unix://" + socket;
         return Optional.of(Finding.missing(
                 "engine",
                 "the docker command is Podman, and Faultline needs Podman's API socket",
-                "run `" + (machine.exists(Path.of(socket)) ? said : start + " && " + said) + "`"));
+                "run `" + (machine.exists(Path.of(socket)) ? output : start + " && " + output) + "`"));
     }
 
     private String[] info() {

@@ -24,12 +24,12 @@ final class Steps {
         this.progress = progress;
     }
 
-    /** Returns what {@code find} finds, or else what {@code maker} makes. */
-    String provide(String name, Supplier<Optional<String>> find, Maker maker) {
+    /** Returns what {@code find} finds, or else what {@code factory} makes. */
+    String provide(String name, Supplier<Optional<String>> find, Maker factory) {
         long started = machine.nanos();
-        Optional<String> there = find.get();
-        String detail = there.orElseGet(() -> maker.make(activity -> progress.working(name, activity)));
-        progress.done(new Step(name, detail, there.isPresent(), (machine.nanos() - started) / 1_000_000));
+        Optional<String> existing = find.get();
+        String detail = existing.orElseGet(() -> factory.make(activity -> progress.working(name, activity)));
+        progress.done(new Step(name, detail, existing.isPresent(), (machine.nanos() - started) / 1_000_000));
         return detail;
     }
 }

@@ -41,8 +41,8 @@ public final class NumberSet implements Comparable<NumberSet> {
         }
         long[] sorted = numbers.clone();
         Arrays.sort(sorted);
-        NumberSet least = only(sorted[0]);
-        return least.joined(least.steps.start(), sorted);
+        NumberSet smallest = only(sorted[0]);
+        return smallest.joined(smallest.steps.start(), sorted);
     }
 
     /** Returns the set with this number, which is this instance if it already contains it. */

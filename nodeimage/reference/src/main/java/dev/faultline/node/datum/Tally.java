@@ -127,8 +127,8 @@ public final class Tally implements Datum {
     }
 
     private Tally union(Tally other, boolean add) {
-        int most = nodes.length + other.nodes.length;
-        Tally both = new Tally(new int[most], new long[most], new long[most]);
+        int max = nodes.length + other.nodes.length;
+        Tally both = new Tally(new int[max], new long[max], new long[max]);
         int length = 0;
         int mine = 0;
         int theirs = 0;

@@ -14,30 +14,30 @@ final class Eviction {
     private final GossipOptions options;
     private final Membership membership;
     private final FailureDetection detection;
-    private final Standings standings;
+    private final Standings statuses;
 
-    Eviction(Env env, GossipOptions options, Membership membership, FailureDetection detection, Standings standings) {
+    Eviction(Env env, GossipOptions options, Membership membership, FailureDetection detection, Standings statuses) {
         this.env = env;
         this.options = options;
         this.membership = membership;
         this.detection = detection;
-        this.standings = standings;
+        this.statuses = statuses;
     }
 
     /** Runs once per gossip round. */
     void tick() {
         Integer unfit = options.evictMillis() == 0 ? null : detection.unfit(options.evictNanos());
-        Standing standing = unfit == null ? null : membership.standing(unfit);
+        Standing status = unfit == null ? null : membership.standing(unfit);
         int members = membership.members().size();
-        if (unfit == null || standing == null || 2 * (members - detection.down().size()) <= members) {
+        if (unfit == null || status == null || 2 * (members - detection.down().size()) <= members) {
             return;
         }
-        SortedMap<Integer, Standing> news = new TreeMap<>(Map.of(unfit, standing.left()));
+        SortedMap<Integer, Standing> update = new TreeMap<>(Map.of(unfit, status.left()));
         Integer spare = membership.spare();
         if (spare != null) {
-            news.put(spare, membership.joining(spare));
+            update.put(spare, membership.joining(spare));
         }
-        if (standings.keep(news)) {
+        if (statuses.keep(update)) {
             env.tell(new Env.Event("evicts", "n" + unfit + (spare == null ? "" : ", and adds n" + spare), unfit, 0));
         }
     }

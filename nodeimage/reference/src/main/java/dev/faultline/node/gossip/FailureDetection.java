@@ -48,7 +48,7 @@ final class FailureDetection {
             }
         }
         turns.among(List.copyOf(others.keySet()));
-        others.values().forEach(this::judge);
+        others.values().forEach(this::evaluate);
         countDown();
     }
 
@@ -76,21 +76,21 @@ final class FailureDetection {
         }
         other.pulse = before.with(pulse);
         if (alive) {
-            heard(other);
+            onHeartbeat(other);
         }
         if (!other.pulse.hasDoubtersOf(before) || other.pulse.condition() != before.condition()) {
-            judge(other);
+            evaluate(other);
         }
     }
 
     void receive(Message.Ack ack) {
         Other other = probes.isMine(ack) ? others.get(ack.target()) : null;
         if (other != null && other.ping == ack.number()) {
-            heard(other);
+            onHeartbeat(other);
         }
     }
 
-    private void heard(Other other) {
+    private void onHeartbeat(Other other) {
         if (!bugs.contains(Bug.HEARTBEATS_UNREAD)) {
             other.ping = 0;
             other.heardAt = env.monotonicNanos();
@@ -117,10 +117,10 @@ final class FailureDetection {
                 continue;
             }
             if (other.ping != 0 && now >= other.pingEnds) {
-                doubt(other);
+                suspect(other);
             } else if (!inTurn && other.ping == 0 && other.detector.silent(now)) {
                 if (options.probes() == 0) {
-                    doubt(other);
+                    suspect(other);
                 } else {
                     probe(other);
                 }
@@ -141,14 +141,14 @@ final class FailureDetection {
         probes.begin(other, helpers);
     }
 
-    private void doubt(Other other) {
+    private void suspect(Other other) {
         other.ping = 0;
-        other.pulse = other.pulse.doubtedBy(env.self());
+        other.pulse = other.pulse.suspectedBy(env.self());
         env.tell(new Env.Event("doubts", "hears nothing of n" + other.id, other.id, 0));
-        judge(other);
+        evaluate(other);
     }
 
-    private void judge(Other other) {
+    private void evaluate(Other other) {
         SortedSet<Integer> doubters = other.pulse.doubters();
         boolean down = !doubters.isEmpty() && count(doubters) >= Math.min(options.confirm(), others.size());
         if (down != other.down()) {

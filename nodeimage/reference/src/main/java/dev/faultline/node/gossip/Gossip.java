@@ -30,38 +30,38 @@ public final class Gossip implements Part, Roster {
     private final Membership membership;
     private final FailureDetection detection;
     private final OwnPulse own;
-    private final Standings standings;
-    private final Talk talk;
+    private final Standings statuses;
+    private final Talk sender;
     private final Eviction eviction;
     private final MemberDesk desk;
     private final List<Runnable> listeners = new ArrayList<>();
     private long tickedAt;
 
-    private SortedSet<Integer> toldMembers = Collections.emptySortedSet();
-    private SortedSet<Integer> toldServing = Collections.emptySortedSet();
-    private List<Integer> toldDown = List.of();
+    private SortedSet<Integer> lastMembers = Collections.emptySortedSet();
+    private SortedSet<Integer> lastServing = Collections.emptySortedSet();
+    private List<Integer> lastDown = List.of();
 
     /**
      * Creates this node's gossip component.
      *
-     * @param founders the addresses of the initial members by node number; empty for a node that joins later
+     * @param initialMembers the addresses of the initial members by node number; empty for a node that joins later
      */
-    public Gossip(Port port, GossipOptions options, SortedMap<Integer, String> founders, Set<Bug> bugs) {
+    public Gossip(Port port, GossipOptions options, SortedMap<Integer, String> initialMembers, Set<Bug> bugs) {
         this.env = port.env();
         this.options = options;
-        membership = new Membership(founders, options.spares());
+        membership = new Membership(initialMembers, options.spares());
         detection = new FailureDetection(port, options, bugs);
         own = new OwnPulse(port, options);
-        standings = new Standings(port, membership, detection, bugs);
-        talk = new Talk(port, options, membership, detection, own);
-        eviction = new Eviction(env, options, membership, detection, standings);
-        desk = new MemberDesk(env, options, membership, standings, talk);
+        statuses = new Standings(port, membership, detection, bugs);
+        sender = new Talk(port, options, membership, detection, own);
+        eviction = new Eviction(env, options, membership, detection, statuses);
+        desk = new MemberDesk(env, options, membership, statuses, sender);
     }
 
     @Override
     public void start() {
         own.begin(membership.incarnation() + 1);
-        standings.follow();
+        statuses.follow();
         tickedAt = env.monotonicNanos();
         changed();
         // Start at a random phase, so that nodes gossip neither at once nor in a predetermined order.
@@ -76,9 +76,9 @@ public final class Gossip implements Part, Roster {
         }
         tickedAt = now;
         own.tick(serving().contains(env.self()));
-        standings.tick();
+        statuses.tick();
         changed();
-        talk.tick();
+        sender.tick();
         detection.tick();
         desk.changes().tick();
         eviction.tick();
@@ -90,29 +90,29 @@ public final class Gossip implements Part, Roster {
     public void receive(int peer, ByteReader bytes) {
         Message message = Message.decode(bytes);
         if (message instanceof News news) {
-            hear(peer, news);
+            onNews(peer, news);
         } else if (message instanceof Message.Ping ping) {
             detection.probes().receive(peer, ping);
-        } else if (message instanceof Message.PingFor wish) {
-            detection.probes().receive(peer, wish);
+        } else if (message instanceof Message.PingFor request) {
+            detection.probes().receive(peer, request);
         } else if (message instanceof Message.Ack ack) {
             detection.receive(ack);
         }
         changed();
     }
 
-    private void hear(int peer, News news) {
-        talk.heard(peer, news);
-        standings.learn(news);
+    private void onNews(int peer, News news) {
+        sender.heard(peer, news);
+        statuses.learn(news);
         for (Entry entry : news.entries()) {
             if (entry.id() == env.self()) {
-                own.refute(entry.pulse()).forEach(talk::tell);
+                own.refute(entry.pulse()).forEach(sender::push);
             } else {
                 detection.learn(entry.id(), entry.pulse());
             }
         }
         if (news.asks()) {
-            talk.answer(peer, news);
+            sender.answer(peer, news);
         } else if (news.number() != 0) {
             desk.changes().answered(peer, news.number(), news.entries());
         }
@@ -120,15 +120,15 @@ public final class Gossip implements Part, Roster {
 
     /** Notifies the listeners if the {@link Roster} has changed. */
     private void changed() {
-        if (members() == toldMembers
-                && serving() == toldServing
-                && detection.down().equals(toldDown)) {
+        if (members() == lastMembers
+                && serving() == lastServing
+                && detection.down().equals(lastDown)) {
             return;
         }
-        toldMembers = members();
-        toldServing = serving();
-        toldDown = detection.down();
-        talk.follow();
+        lastMembers = members();
+        lastServing = serving();
+        lastDown = detection.down();
+        sender.follow();
         listeners.forEach(Runnable::run);
     }
 
@@ -176,7 +176,7 @@ public final class Gossip implements Part, Roster {
 
     /** The member's latest heartbeat that has reached this node, which shows how far gossip has spread. */
     public long heartbeat(int member) {
-        return talk.pulse(member).heartbeat();
+        return sender.pulse(member).heartbeat();
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class Gossip implements Part, Roster {
 
     /** Marks this node as serving, now that it has all of its data. Repeated calls have no effect. */
     public void caughtUp() {
-        standings.caughtUp();
+        statuses.caughtUp();
         changed();
     }
 

@@ -28,11 +28,11 @@ public final class GossipingNode implements PartProgram.Assembly {
     private final Gossip gossip;
     private final Set<Bug> bugs;
 
-    public GossipingNode(Env env, GossipOptions options, SortedMap<Integer, String> founders, Set<Bug> bugs) {
+    public GossipingNode(Env env, GossipOptions options, SortedMap<Integer, String> initialMembers, Set<Bug> bugs) {
         this.env = env;
         this.bugs = bugs;
         parts = new Parts(env);
-        gossip = parts.add(1, port -> new Gossip(port, options, founders, bugs));
+        gossip = parts.add(1, port -> new Gossip(port, options, initialMembers, bugs));
     }
 
     public Gossip gossip() {

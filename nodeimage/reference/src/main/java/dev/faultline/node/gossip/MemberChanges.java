@@ -31,7 +31,7 @@ final class MemberChanges {
         Standing standing(int id);
 
         /** Persists and publishes a member's status. It returns false if the disk is full. */
-        boolean keep(int id, Standing standing);
+        boolean keep(int id, Standing status);
 
         /** Sends this node's view to other nodes, and requests theirs. */
         void ask(long number, Iterable<Integer> nodes);
@@ -48,7 +48,7 @@ final class MemberChanges {
         /** The nodes that have responded in the current phase. */
         final SortedSet<Integer> answered = new TreeSet<>();
 
-        boolean made;
+        boolean applied;
 
         Change(long number, int id, @Nullable String address, long deadline, Service.Answer answer) {
             this.number = number;
@@ -73,14 +73,14 @@ final class MemberChanges {
     /** Handles a response, whose entries have already been merged unless the disk is full. */
     void answered(int peer, long number, List<Entry> entries) {
         for (Change change : List.copyOf(changes)) {
-            if (change.number == number && counts(change, standing(change.id, entries))) {
+            if (change.number == number && counts(change, status(change.id, entries))) {
                 change.answered.add(peer);
                 proceed(change);
             }
         }
     }
 
-    private static @Nullable Standing standing(int id, List<Entry> entries) {
+    private static @Nullable Standing status(int id, List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.id() == id)
                 .map(Entry::standing)
@@ -92,12 +92,12 @@ final class MemberChanges {
      * Whether a response counts. In phase 1, this node must have all that the peer knows. In phase 2, the peer must
      * have the change.
      */
-    private boolean counts(Change change, @Nullable Standing there) {
+    private boolean counts(Change change, @Nullable Standing remote) {
         Standing here = desk.standing(change.id);
-        if (there == null || here == null) {
-            return there == null && (here == null || !change.made);
+        if (remote == null || here == null) {
+            return remote == null && (here == null || !change.applied);
         }
-        return change.made ? here.sameStay(there) : !there.supersedes(here);
+        return change.applied ? here.sameStay(remote) : !remote.supersedes(here);
     }
 
     /** Runs once per gossip round. */
@@ -114,7 +114,9 @@ final class MemberChanges {
         if (desk.now() >= change.deadline) {
             end(
                     change,
-                    change.made ? new Response.Unknown(waitsFor(change)) : new Response.Refused("no majority answers"));
+                    change.applied
+                            ? new Response.Unknown(waitsFor(change))
+                            : new Response.Refused("no majority answers"));
             return;
         }
         SortedSet<Integer> others = new TreeSet<>(desk.members());
@@ -134,11 +136,11 @@ final class MemberChanges {
         if (hasMajority(change) && !isSo(change)) {
             // This also redoes a change that a concurrent request undid, so the last response is the one that holds.
             change.answered.clear();
-            if (!make(change) && !change.made) {
+            if (!make(change) && !change.applied) {
                 end(change, new Response.Refused("the disk is full"));
                 return;
             }
-            change.made = true;
+            change.applied = true;
         }
         if (hasMajority(change) && isSo(change) && (change.address == null || serves(change))) {
             end(change, Response.Ok.NOTHING);

@@ -14,16 +14,16 @@ final class MemberDesk implements MemberChanges.Desk {
     private final Env env;
     private final GossipOptions options;
     private final Membership membership;
-    private final Standings standings;
-    private final Talk talk;
+    private final Standings statuses;
+    private final Talk sender;
     private final MemberChanges changes;
 
-    MemberDesk(Env env, GossipOptions options, Membership membership, Standings standings, Talk talk) {
+    MemberDesk(Env env, GossipOptions options, Membership membership, Standings statuses, Talk sender) {
         this.env = env;
         this.options = options;
         this.membership = membership;
-        this.standings = standings;
-        this.talk = talk;
+        this.statuses = statuses;
+        this.sender = sender;
         changes = new MemberChanges(this);
     }
 
@@ -95,12 +95,12 @@ final class MemberDesk implements MemberChanges.Desk {
     }
 
     @Override
-    public boolean keep(int id, Standing standing) {
-        return standings.keep(Map.of(id, standing));
+    public boolean keep(int id, Standing status) {
+        return statuses.keep(Map.of(id, status));
     }
 
     @Override
     public void ask(long number, Iterable<Integer> nodes) {
-        nodes.forEach(node -> talk.ask(node, number));
+        nodes.forEach(node -> sender.request(node, number));
     }
 }

@@ -26,10 +26,10 @@ final class Membership {
     private final SortedMap<Integer, String> spares = new TreeMap<>();
 
     /** The last {@code waiting} initial nodes are spares, but the first node is always a member. */
-    Membership(SortedMap<Integer, String> founders, int waiting) {
-        founders.forEach((id, address) -> {
-            if (standings.size() < Math.max(1, founders.size() - waiting)) {
-                standings.put(id, Standing.founder(address));
+    Membership(SortedMap<Integer, String> initialMembers, int waiting) {
+        initialMembers.forEach((id, address) -> {
+            if (standings.size() < Math.max(1, initialMembers.size() - waiting)) {
+                standings.put(id, Standing.initial(address));
             } else {
                 spares.put(id, address);
             }
@@ -62,9 +62,9 @@ final class Membership {
     }
 
     /** Whether this status is newer than the stored one. */
-    boolean isNews(int id, Standing standing) {
+    boolean isFresh(int id, Standing status) {
         Standing known = standings.get(id);
-        return known == null || standing.supersedes(known);
+        return known == null || status.supersedes(known);
     }
 
     /** The highest incarnation that a process of this node has had. */
@@ -85,9 +85,9 @@ final class Membership {
         return serving;
     }
 
-    static ByteWriter standing(int id, Standing standing) {
+    static ByteWriter standing(int id, Standing status) {
         ByteWriter change = new ByteWriter().u8(STANDING).varint(id);
-        standing.encode(change);
+        status.encode(change);
         return change;
     }
 
@@ -109,9 +109,9 @@ final class Membership {
 
     void save(ByteWriter to) {
         to.varint(incarnation).varint(standings.size());
-        standings.forEach((id, standing) -> {
+        standings.forEach((id, status) -> {
             to.varint(id);
-            standing.encode(to);
+            status.encode(to);
         });
     }
 
@@ -128,13 +128,13 @@ final class Membership {
         SortedSet<Integer> all = new TreeSet<>();
         SortedSet<Integer> ready = new TreeSet<>();
         version = 1;
-        standings.forEach((id, standing) -> {
-            version = (version + id) * HASH_FACTOR + standing.step();
-            version = version * HASH_FACTOR + standing.address().hashCode();
-            if (standing.member()) {
+        standings.forEach((id, status) -> {
+            version = (version + id) * HASH_FACTOR + status.step();
+            version = version * HASH_FACTOR + status.address().hashCode();
+            if (status.member()) {
                 all.add(id);
             }
-            if (standing.serves()) {
+            if (status.serves()) {
                 ready.add(id);
             }
         });

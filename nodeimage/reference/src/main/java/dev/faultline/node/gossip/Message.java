@@ -26,9 +26,9 @@ sealed interface Message {
 
         private static Entry decode(boolean standings, ByteReader from) {
             int id = from.natural();
-            Standing standing = standings ? Standing.decode(from) : null;
-            boolean member = standing == null || standing.member();
-            return new Entry(id, standing, member ? Pulse.decode(from) : Pulse.NONE);
+            Standing status = standings ? Standing.decode(from) : null;
+            boolean member = status == null || status.member();
+            return new Entry(id, status, member ? Pulse.decode(from) : Pulse.NONE);
         }
 
         private void encode(ByteWriter to) {
@@ -65,7 +65,7 @@ sealed interface Message {
         }
 
         static News decode(ByteReader from) {
-            boolean asks = from.bool();
+            boolean isRequest = from.bool();
             long number = from.varint();
             long version = from.fixed64();
             boolean standings = from.bool();
@@ -74,7 +74,7 @@ sealed interface Message {
             for (int left = count; left > 0; left--) {
                 entries.add(Entry.decode(standings, from));
             }
-            return new News(asks, number, version, standings, entries);
+            return new News(isRequest, number, version, standings, entries);
         }
 
         @Override

@@ -51,11 +51,11 @@ final class OwnPulse {
      * @return the nodes to notify at once
      */
     SortedSet<Integer> refute(Pulse known) {
-        boolean doubted = !known.doubters().isEmpty() && known.incarnation() == pulse.incarnation();
-        if (!doubted && !known.isAfter(pulse)) {
+        boolean suspected = !known.doubters().isEmpty() && known.incarnation() == pulse.incarnation();
+        if (!suspected && !known.isAfter(pulse)) {
             return Collections.emptySortedSet();
         }
-        check.doubted();
+        check.onSuspected();
         begin(known.incarnation() + 1);
         env.tell(new Env.Event("refutes", "incarnation " + pulse.incarnation(), 0, 0));
         return known.doubters();

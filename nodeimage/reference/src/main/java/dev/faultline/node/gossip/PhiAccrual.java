@@ -13,7 +13,7 @@ final class PhiAccrual implements Detector {
     private static final double LN_10 = StrictMath.log(10);
 
     private final double threshold;
-    private final double usual;
+    private final double expected;
     private final double[] intervals = new double[WINDOW];
     private int count;
     private int next;
@@ -21,14 +21,14 @@ final class PhiAccrual implements Detector {
     private double squares;
     private long heardAt;
 
-    /** Creates a detector that expects an interval of {@code usualNanos} until it has samples. */
-    PhiAccrual(double threshold, long usualNanos, long now) {
+    /** Creates a detector that expects an interval of {@code expectedNanos} until it has samples. */
+    PhiAccrual(double threshold, long expectedNanos, long now) {
         this.threshold = threshold;
-        this.usual = usualNanos;
+        this.expected = expectedNanos;
         heardAt = now;
         // Start with two samples whose standard deviation is half their mean.
-        learn(0.5 * usual);
-        learn(1.5 * usual);
+        learn(0.5 * expected);
+        learn(1.5 * expected);
     }
 
     @Override
@@ -67,7 +67,7 @@ final class PhiAccrual implements Detector {
     double phi(long now) {
         double mean = sum / count;
         double variance = Math.max(0, squares / count - mean * mean);
-        double deviation = Math.max(StrictMath.sqrt(variance), DEVIATION_MIN * usual);
+        double deviation = Math.max(StrictMath.sqrt(variance), DEVIATION_MIN * expected);
         return -logOfTail((now - heardAt - mean) / deviation) / LN_10;
     }
 

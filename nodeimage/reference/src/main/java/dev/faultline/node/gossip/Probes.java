@@ -38,8 +38,8 @@ final class Probes {
         port.send(peer, new Message.Ack(ping.number(), ping.asker(), env.self()).toBytes());
     }
 
-    void receive(int peer, Message.PingFor wish) {
-        port.send(wish.target(), new Message.Ping(wish.number(), peer).toBytes());
+    void receive(int peer, Message.PingFor request) {
+        port.send(request.target(), new Message.Ping(request.number(), peer).toBytes());
     }
 
     /** Returns true if the ack is for this node, and otherwise forwards it. */

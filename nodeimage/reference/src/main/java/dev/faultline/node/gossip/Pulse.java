@@ -49,7 +49,7 @@ record Pulse(long incarnation, long heartbeat, Condition condition, SortedSet<In
         return new Pulse(incarnation, later.heartbeat, later.condition, Collections.unmodifiableSortedSet(all));
     }
 
-    Pulse doubtedBy(int node) {
+    Pulse suspectedBy(int node) {
         SortedSet<Integer> all = new TreeSet<>(doubters);
         all.add(node);
         return new Pulse(incarnation, heartbeat, condition, Collections.unmodifiableSortedSet(all));

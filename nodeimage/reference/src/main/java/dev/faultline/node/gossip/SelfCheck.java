@@ -34,7 +34,7 @@ final class SelfCheck {
     }
 
     /** Records that other nodes suspected this one. */
-    void doubted() {
+    void onSuspected() {
         if (condition == Condition.NORMAL) {
             become(Condition.RECOVERING, "was doubted");
         }

@@ -18,7 +18,7 @@ record Standing(long step, String address) {
     private static final int LEFT = 2;
 
     /** The status of an initial member. */
-    static Standing founder(String address) {
+    static Standing initial(String address) {
         return new Standing(SERVES, address);
     }
 

@@ -37,9 +37,9 @@ final class Standings {
     }
 
     private void follow(Map<Integer, Standing> standings) {
-        standings.forEach((id, standing) -> {
-            if (standing.member() && id != env.self() && !standing.address().isEmpty()) {
-                env.locate(id, standing.address());
+        standings.forEach((id, status) -> {
+            if (status.member() && id != env.self() && !status.address().isEmpty()) {
+                env.locate(id, status.address());
             }
         });
         detection.follow(membership.members());
@@ -48,7 +48,7 @@ final class Standings {
     /** Persists and activates new standings. It returns false if the disk is full. */
     boolean keep(Map<Integer, Standing> standings) {
         List<ByteWriter> kept = new ArrayList<>();
-        standings.forEach((id, standing) -> kept.add(Membership.standing(id, standing)));
+        standings.forEach((id, status) -> kept.add(Membership.standing(id, status)));
         if (!port.keep(kept)) {
             return false;
         }
@@ -68,9 +68,9 @@ final class Standings {
     private void learn(List<Entry> entries) {
         SortedMap<Integer, Standing> newer = new TreeMap<>();
         for (Entry entry : entries) {
-            Standing told = entry.standing();
-            if (told != null && membership.isNews(entry.id(), told)) {
-                newer.put(entry.id(), told);
+            Standing received = entry.standing();
+            if (received != null && membership.isFresh(entry.id(), received)) {
+                newer.put(entry.id(), received);
             }
         }
         if (!newer.isEmpty()) {
@@ -91,11 +91,8 @@ final class Standings {
 
     /** Marks this node as serving, now that it has all of its data. */
     void caughtUp() {
-        Standing standing = membership.standing(env.self());
-        caughtUp = standing != null
-                && standing.member()
-                && !standing.serves()
-                && !keep(Map.of(env.self(), standing.serving()));
+        Standing status = membership.standing(env.self());
+        caughtUp = status != null && status.member() && !status.serves() && !keep(Map.of(env.self(), status.serving()));
     }
 
     /** Retries, once per round, a change to serving that failed on a full disk. */

@@ -47,15 +47,15 @@ final class Talk {
     /** Runs once per gossip round. */
     void tick() {
         if (!neighbours.isEmpty()) {
-            tell(neighbours.next());
+            push(neighbours.next());
         }
         List<Integer> down = detection.down();
         if (!down.isEmpty() && env.random().nextInt(ROUNDS_TO_DOWN) == 0) {
-            tell(down.get(env.random().nextInt(down.size())));
+            push(down.get(env.random().nextInt(down.size())));
         }
     }
 
-    void tell(int peer) {
+    void push(int peer) {
         Other other = detection.other(peer);
         // Always push to a joining node, because it knows no peer to pull from.
         boolean known = membership.serving().contains(peer) && other != null && !other.down();
@@ -67,7 +67,7 @@ final class Talk {
     }
 
     /** Sends this node's view and requests the peer's, with an ID that the reply repeats. */
-    void ask(int peer, long number) {
+    void request(int peer, long number) {
         port.send(peer, news(true, number, peer).toBytes());
     }
 
@@ -75,25 +75,25 @@ final class Talk {
         versions.put(peer, news.version());
     }
 
-    void answer(int peer, News question) {
-        port.send(peer, news(false, question.number(), peer).toBytes());
+    void answer(int peer, News request) {
+        port.send(peer, news(false, request.number(), peer).toBytes());
     }
 
     /**
      * Builds a gossip message. Standings rarely change, so they are included only for a membership request, or if the
      * peer is not known to have the same ones.
      */
-    private News news(boolean asks, long number, int peer) {
+    private News news(boolean isRequest, long number, int peer) {
         long version = membership.version();
-        Long there = versions.get(peer);
-        boolean standings = number != 0 || there == null || there != version;
+        Long remote = versions.get(peer);
+        boolean standings = number != 0 || remote == null || remote != version;
         List<Entry> entries = new ArrayList<>(membership.standings().size());
-        membership.standings().forEach((id, standing) -> {
-            if (standings || standing.member()) {
-                entries.add(new Entry(id, standings ? standing : null, pulse(id)));
+        membership.standings().forEach((id, status) -> {
+            if (standings || status.member()) {
+                entries.add(new Entry(id, standings ? status : null, pulse(id)));
             }
         });
-        return new News(asks, number, version, standings, entries);
+        return new News(isRequest, number, version, standings, entries);
     }
 
     /** The latest known pulse of a node, or {@link Pulse#NONE} for a non-member. */

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 final class Members {
     private final Raft raft;
     private final Replica replica;
-    private final List<Wish> wishes = new ArrayList<>();
+    private final List<Wish> pending = new ArrayList<>();
 
     private record Wish(Predicate<Configuration> fulfilled, Consumer<Outcome> then) {}
 
@@ -53,7 +53,7 @@ final class Members {
     private void change(ChangeMembers target, Predicate<Configuration> fulfilled, Consumer<Outcome> then) {
         Change change = raft.change(target);
         switch (change) {
-            case ACCEPTED -> wishes.add(new Wish(fulfilled, then));
+            case ACCEPTED -> pending.add(new Wish(fulfilled, then));
             case DONE -> then.accept(new Outcome.Final(Response.Ok.NOTHING));
             case NOT_LEADER -> then.accept(new Outcome.NotServed("this node does not lead"));
             case BUSY -> then.accept(new Outcome.NotServed("another change of the members is under way"));
@@ -74,17 +74,18 @@ final class Members {
         if (configuration.joint()) {
             return;
         }
-        List<Wish> fulfilled = wishes.stream()
-                .filter(wish -> wish.fulfilled.test(configuration))
+        List<Wish> fulfilled = pending.stream()
+                .filter(change -> change.fulfilled.test(configuration))
                 .toList();
-        wishes.removeAll(fulfilled);
-        fulfilled.forEach(wish -> wish.then.accept(new Outcome.Final(Response.Ok.NOTHING)));
+        pending.removeAll(fulfilled);
+        fulfilled.forEach(change -> change.then.accept(new Outcome.Final(Response.Ok.NOTHING)));
     }
 
     /** Reports an unknown outcome for pending changes after a loss of leadership. The next leader may finish them. */
     void deposed() {
-        List<Wish> left = List.copyOf(wishes);
-        wishes.clear();
-        left.forEach(wish -> wish.then.accept(new Outcome.Lost("the leader was deposed while the members changed")));
+        List<Wish> left = List.copyOf(pending);
+        pending.clear();
+        left.forEach(
+                change -> change.then.accept(new Outcome.Lost("the leader was deposed while the members changed")));
     }
 }

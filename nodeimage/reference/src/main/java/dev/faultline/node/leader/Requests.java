@@ -46,11 +46,11 @@ final class Requests {
 
     void ask(long client, RequestFrame frame) {
         long id = ++lastId;
-        Asked asked = new Asked(client, frame);
-        open.put(id, asked);
-        asked.deadline(env.after(withinNanos, () -> {
-            asked.timeOut("not answered within " + withinNanos / 1_000_000 + " ms");
-            end(id, asked.unanswered(), 0);
+        Asked pending = new Asked(client, frame);
+        open.put(id, pending);
+        pending.deadline(env.after(withinNanos, () -> {
+            pending.timeOut("not answered within " + withinNanos / 1_000_000 + " ms");
+            end(id, pending.unanswered(), 0);
         }));
         attempt(id);
     }
@@ -68,43 +68,43 @@ final class Requests {
     }
 
     private void attempt(long id) {
-        Asked asked = open.get(id);
+        Asked pending = open.get(id);
         int leader = leadership.leader();
         long term = leadership.term();
         long now = env.monotonicNanos();
-        if (asked == null || leader == 0 || !asked.mayTry() || asked.waitsFor(term, now - withinNanos / 4)) {
+        if (pending == null || leader == 0 || !pending.mayTry() || pending.waitsFor(term, now - withinNanos / 4)) {
             return;
         }
-        int attempt = asked.attempt(term, now);
-        if (leader == env.self() || leadership.servesHere(asked.request())) {
-            leadership.serve(asked.request(), outcome -> take(id, attempt, outcome));
+        int attempt = pending.attempt(term, now);
+        if (leader == env.self() || leadership.servesHere(pending.request())) {
+            leadership.serve(pending.request(), outcome -> take(id, attempt, outcome));
         } else {
-            env.send(leader, new PeerMessage.Forward(id, attempt, term, asked.request()).encode());
+            env.send(leader, new PeerMessage.Forward(id, attempt, term, pending.request()).encode());
         }
     }
 
     private void take(long id, int attempt, Outcome outcome) {
-        Asked asked = open.get(id);
-        if (asked == null) {
+        Asked pending = open.get(id);
+        if (pending == null) {
             return;
         }
         if (outcome instanceof Outcome.Final served) {
             end(id, served.response(), served.seen());
         } else if (outcome instanceof Outcome.NotServed not) {
             // Wait for the next retry. An immediate one would loop while this node's view of the leader is stale.
-            asked.settle(attempt, not.reason());
+            pending.settle(attempt, not.reason());
         } else if (outcome instanceof Outcome.Lost lost) {
-            asked.lose(lost.reason());
-            if (!asked.mayTry()) {
-                end(id, asked.unanswered(), 0);
+            pending.lose(lost.reason());
+            if (!pending.mayTry()) {
+                end(id, pending.unanswered(), 0);
             }
         }
     }
 
     private void end(long id, Response response, long seen) {
-        Asked asked = open.remove(id);
-        if (asked != null) {
-            asked.answer(env, response, seen);
+        Asked pending = open.remove(id);
+        if (pending != null) {
+            pending.answer(env, response, seen);
         }
     }
 }

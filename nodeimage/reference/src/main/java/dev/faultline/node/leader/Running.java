@@ -42,12 +42,12 @@ final class Running implements Listener, Requests.Leadership {
     /** The latest term in which an earlier process of this node may have led. */
     private final long termBefore;
 
-    Running(Env env, SortedMap<Integer, String> founders, LeaderOptions options) {
+    Running(Env env, SortedMap<Integer, String> initialMembers, LeaderOptions options) {
         this.env = env;
         this.options = options;
         machine = new ReplicatedMachine(options.bugs());
         store = DurableStore.open(env.storage(), DurableStore.SEGMENT_BYTES, options.bugs(), env::tell);
-        raft = new Raft(env, store, machine, options.raft(), initial(founders), this, this::sendRaft);
+        raft = new Raft(env, store, machine, options.raft(), initial(initialMembers), this, this::sendRaft);
         replica = new Replica(env, options, machine, raft, store, proposed);
         members = new Members(raft, replica);
         requests = new Requests(env, this, options.requestNanos());
@@ -59,8 +59,8 @@ final class Running implements Listener, Requests.Leadership {
     }
 
     /** A joining node starts with an empty configuration, and learns the members from the leader. */
-    private Configuration initial(SortedMap<Integer, String> founders) {
-        return Configuration.of(founders.containsKey(env.self()) ? founders : new TreeMap<>());
+    private Configuration initial(SortedMap<Integer, String> initialMembers) {
+        return Configuration.of(initialMembers.containsKey(env.self()) ? initialMembers : new TreeMap<>());
     }
 
     private void sendRaft(int peer, byte[] message) {

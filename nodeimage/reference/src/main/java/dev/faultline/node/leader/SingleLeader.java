@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The node program of the single-leader cluster: Raft, its store, the state machine and request handling. */
 final class SingleLeader implements NodeProgram {
-    private final SortedMap<Integer, String> founders;
+    private final SortedMap<Integer, String> initialMembers;
     private final LeaderOptions options;
     private @Nullable Running running;
 
-    SingleLeader(SortedMap<Integer, String> founders, LeaderOptions options) {
-        this.founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
+    SingleLeader(SortedMap<Integer, String> initialMembers, LeaderOptions options) {
+        this.initialMembers = Collections.unmodifiableSortedMap(new TreeMap<>(initialMembers));
         this.options = options;
     }
 
     @Override
     public void start(Env env) {
-        running = new Running(env, founders, options);
+        running = new Running(env, initialMembers, options);
     }
 
     @Override

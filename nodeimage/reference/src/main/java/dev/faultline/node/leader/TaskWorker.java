@@ -51,7 +51,7 @@ final class TaskWorker {
             begin(key, work);
         }
         work.leader = leader;
-        tell(key, work);
+        sendProgress(key, work);
     }
 
     private void begin(Key key, Work work) {
@@ -62,11 +62,11 @@ final class TaskWorker {
         env.after(workNanos, () -> {
             work.done = true;
             done.put(work.number, key);
-            tell(key, work);
+            sendProgress(key, work);
         });
     }
 
-    private void tell(Key key, Work work) {
+    private void sendProgress(Key key, Work work) {
         env.send(work.leader, new PeerMessage.Progress(key.task, key.attempt, work.done).encode());
     }
 }

@@ -21,8 +21,8 @@ public final class LeaderlessFactory implements ProgramFactory {
     public NodeProgram create(int self, SortedMap<Integer, String> members, Map<String, String> options) {
         LeaderlessOptions read = LeaderlessOptions.of(options);
         // A joining node learns the members by gossip.
-        SortedMap<Integer, String> founders =
+        SortedMap<Integer, String> initialMembers =
                 members.containsKey(self) ? new TreeMap<>(members) : Collections.emptySortedMap();
-        return new PartProgram(env -> new LeaderlessNode(env, founders, read));
+        return new PartProgram(env -> new LeaderlessNode(env, initialMembers, read));
     }
 }

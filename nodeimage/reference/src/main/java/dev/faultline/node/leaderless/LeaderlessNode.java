@@ -50,11 +50,11 @@ final class LeaderlessNode implements PartProgram.Assembly {
     private final PaxosLog log;
     private final Takeover takeover;
 
-    LeaderlessNode(Env env, SortedMap<Integer, String> founders, LeaderlessOptions options) {
+    LeaderlessNode(Env env, SortedMap<Integer, String> initialMembers, LeaderlessOptions options) {
         this.env = env;
         this.options = options;
         parts = new Parts(env);
-        gossip = parts.add(GOSSIP, port -> new Gossip(port, options.gossip(), founders, options.bugs()));
+        gossip = parts.add(GOSSIP, port -> new Gossip(port, options.gossip(), initialMembers, options.bugs()));
         replicas = parts.add(
                 REPLICAS,
                 port -> new Replicas(
@@ -64,7 +64,7 @@ final class LeaderlessNode implements PartProgram.Assembly {
         }
         repair = parts.add(
                 REPAIR, port -> new AntiEntropy(port, options.repair(), gossip, replicas.copies(), options.bugs()));
-        SortedSet<Integer> acceptors = new TreeSet<>(founders.keySet());
+        SortedSet<Integer> acceptors = new TreeSet<>(initialMembers.keySet());
         casPaxos = parts.add(CASPAXOS, port -> new CasPaxos(port, acceptors, options.requestNanos(), options.bugs()));
         log = parts.add(
                 LOG, port -> new PaxosLog(port, acceptors, options.log(), options.requestNanos(), options.bugs()));
@@ -87,9 +87,9 @@ final class LeaderlessNode implements PartProgram.Assembly {
     @Override
     public void serve(Request request, long seen, Service.Answer answer) {
         if (request instanceof Command command) {
-            keeper(command.operation()).serve(command.operation(), seen, answer);
-        } else if (request instanceof AtLevel asked) {
-            serve(asked, seen, answer);
+            service(command.operation()).serve(command.operation(), seen, answer);
+        } else if (request instanceof AtLevel atLevel) {
+            serve(atLevel, seen, answer);
         } else if (request instanceof Request.Status) {
             answer.give(status());
         } else if (request instanceof MemberRequest members) {
@@ -105,21 +105,21 @@ final class LeaderlessNode implements PartProgram.Assembly {
     }
 
     /** The consistency level applies only to data under quorum replication. */
-    private void serve(AtLevel asked, long seen, Service.Answer answer) {
-        Service keeper = keeper(asked.operation());
-        if (keeper != replicas) {
-            keeper.serve(asked.operation(), seen, answer);
+    private void serve(AtLevel atLevel, long seen, Service.Answer answer) {
+        Service service = service(atLevel.operation());
+        if (service != replicas) {
+            service.serve(atLevel.operation(), seen, answer);
             return;
         }
         try {
-            replicas.serve(asked.operation(), ReplicaOptions.Level.of(asked.level()), seen, answer);
+            replicas.serve(atLevel.operation(), ReplicaOptions.Level.of(atLevel.level()), seen, answer);
         } catch (IllegalArgumentException e) {
             answer.give(new Response.BadRequest(String.valueOf(e.getMessage())));
         }
     }
 
     /** Chooses the component for an operation. Data that cannot be merged goes through the log. */
-    private Service keeper(Operation operation) {
+    private Service service(Operation operation) {
         if (operation instanceof RegisterOperation) {
             return switch (options.registers()) {
                 case QUORUM -> replicas;

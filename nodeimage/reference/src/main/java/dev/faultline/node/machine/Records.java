@@ -64,8 +64,8 @@ final class Records {
         write(Integer.MAX_VALUE);
     }
 
-    private void write(int most) {
-        for (int written = 0; written < most; written++) {
+    private void write(int max) {
+        for (int written = 0; written < max; written++) {
             Map.Entry<String, List<Long>> next = late.pollFirstEntry();
             if (next == null) {
                 return;

@@ -48,7 +48,7 @@ public final class ReplicatedMachine implements StateMachine {
      *     bugs apply
      */
     public ReplicatedMachine(Set<Bug> bugs) {
-        this(bugs, Sessions.Limits.USUAL);
+        this(bugs, Sessions.Limits.DEFAULT);
     }
 
     ReplicatedMachine(Set<Bug> bugs, Sessions.Limits limits) {
@@ -74,8 +74,8 @@ public final class ReplicatedMachine implements StateMachine {
     }
 
     private Response apply(long index, LogCommand command) {
-        if (command instanceof LogCommand.Asked asked) {
-            return apply(index, asked.request());
+        if (command instanceof LogCommand.Asked call) {
+            return apply(index, call.request());
         }
         if (command instanceof LogCommand.Assigned assigned) {
             return tasks.assign(assigned.task(), assigned.node());

@@ -30,7 +30,7 @@ final class Sessions {
      * @param sessions the maximum number of sessions; the least recently used is evicted first
      */
     record Limits(long idleNanos, int sessions) {
-        static final Limits USUAL = new Limits(600_000_000_000L, 10_000);
+        static final Limits DEFAULT = new Limits(600_000_000_000L, 10_000);
     }
 
     Sessions(Limits limits, boolean recording) {
@@ -40,10 +40,10 @@ final class Sessions {
 
     /** Returns the ID of this token's session. A new session's ID is the entry's index. */
     Response open(long index, String token, long timeNanos) {
-        Long there = byToken.get(token);
-        if (there != null) {
-            session(there).ifPresent(session -> session.use(timeNanos));
-            return Ok.of(there);
+        Long existing = byToken.get(token);
+        if (existing != null) {
+            session(existing).ifPresent(session -> session.use(timeNanos));
+            return Ok.of(existing);
         }
         if (sessions.size() >= limits.sessions) {
             sessions.entrySet().stream()

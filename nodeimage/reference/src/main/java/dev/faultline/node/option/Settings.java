@@ -36,11 +36,11 @@ public final class Settings {
     }
 
     /** Reads an enum option, which is written in lowercase with hyphens. */
-    public <E extends Enum<E>> E word(String name, E usual) {
-        E[] all = usual.getDeclaringClass().getEnumConstants();
+    public <E extends Enum<E>> E word(String name, E fallback) {
+        E[] all = fallback.getDeclaringClass().getEnumConstants();
         String word = options.get(name);
         if (word == null) {
-            return usual;
+            return fallback;
         }
         return Arrays.stream(all)
                 .filter(each -> word(each).equals(word))
@@ -55,10 +55,10 @@ public final class Settings {
     }
 
     /** Reads an integer option within inclusive bounds. */
-    public int number(String name, int usual, int min, int max) {
+    public int number(String name, int fallback, int min, int max) {
         String text = options.get(name);
         if (text == null) {
-            return usual;
+            return fallback;
         }
         try {
             int number = Integer.parseInt(text);
@@ -73,8 +73,8 @@ public final class Settings {
     }
 
     /** Reads an option that is {@code yes} or {@code no}. */
-    public boolean flag(String name, boolean usual) {
-        String word = options.getOrDefault(name, usual ? "yes" : "no");
+    public boolean flag(String name, boolean fallback) {
+        String word = options.getOrDefault(name, fallback ? "yes" : "no");
         if (!word.equals("yes") && !word.equals("no")) {
             throw new IllegalArgumentException(name + ": \"" + word + "\" is none of yes, no");
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class PartProgram implements NodeProgram {
-    private final Function<Env, Assembly> maker;
+    private final Function<Env, Assembly> factory;
     private @Nullable Env env;
     private @Nullable Assembly assembly;
 
@@ -34,14 +34,14 @@ public final class PartProgram implements NodeProgram {
         NodeView view();
     }
 
-    public PartProgram(Function<Env, Assembly> maker) {
-        this.maker = maker;
+    public PartProgram(Function<Env, Assembly> factory) {
+        this.factory = factory;
     }
 
     @Override
     public void start(Env world) {
         env = world;
-        assembly = maker.apply(world);
+        assembly = factory.apply(world);
         assembly.start();
     }
 

@@ -34,8 +34,8 @@ public final class Parts implements Journal.State {
      *
      * @param number 1 to 255, which must never change for a kind of part because it is stored on disk
      */
-    public <P extends Part> P add(int number, Function<Port, P> maker) {
-        P part = maker.apply(new Desk(number));
+    public <P extends Part> P add(int number, Function<Port, P> factory) {
+        P part = factory.apply(new Desk(number));
         parts.put(number, part);
         return part;
     }

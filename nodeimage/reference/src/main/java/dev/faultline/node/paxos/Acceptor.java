@@ -93,11 +93,11 @@ final class Acceptor {
                 : new Refused(key, ballot, slot.promised);
     }
 
-    Seen look(Look look) {
+    Seen scan(Look scan) {
         List<Copy> copies = new ArrayList<>();
         slots.forEach(
-                look.from(), look.to(), (key, slot) -> copies.add(new Copy(key, slot.accepted, slot.held.value())));
-        return new Seen(look.id(), kept, copies);
+                scan.from(), scan.to(), (key, slot) -> copies.add(new Copy(key, slot.accepted, slot.held.value())));
+        return new Seen(scan.id(), kept, copies);
     }
 
     /** Visits the accepted value of each key with this prefix, whether or not it is chosen. */

@@ -37,7 +37,7 @@ final class Agreement implements SharedRegisters {
 
     private final Port port;
     private final Env env;
-    private final SortedSet<Integer> founders;
+    private final SortedSet<Integer> initialMembers;
     private Supplier<SortedSet<Integer>> members = Collections::emptySortedSet;
     private final long requestNanos;
     private final Numbers numbers;
@@ -62,13 +62,13 @@ final class Agreement implements SharedRegisters {
     /**
      * Creates this node's part.
      *
-     * @param founders the acceptors; empty for a node that joins later, which discovers them through {@link #meet}
+     * @param initialMembers the acceptors; empty for a node that joins later and discovers them through {@link #meet}
      * @param requestNanos the request timeout, after which the outcome may be unknown
      */
-    Agreement(Port port, SortedSet<Integer> founders, long requestNanos, Set<Bug> bugs) {
+    Agreement(Port port, SortedSet<Integer> initialMembers, long requestNanos, Set<Bug> bugs) {
         this.port = port;
         this.env = port.env();
-        this.founders = new TreeSet<>(founders);
+        this.initialMembers = new TreeSet<>(initialMembers);
         this.requestNanos = requestNanos;
         numbers = new Numbers(bugs);
         // IDs start at random, so that a reply from before a restart does not match a new read.
@@ -78,14 +78,14 @@ final class Agreement implements SharedRegisters {
     private final class Founders implements Acceptors {
         @Override
         public int count() {
-            return founders.size();
+            return initialMembers.size();
         }
 
         @Override
         public void ask(Request request) {
-            askWho();
-            port.send(founders, request.encode());
-            asked(env.self(), request);
+            queryMembers();
+            port.send(initialMembers, request.encode());
+            onRequest(env.self(), request);
         }
     }
 
@@ -94,24 +94,24 @@ final class Agreement implements SharedRegisters {
         members = others;
     }
 
-    private void askWho() {
-        if (founders.isEmpty()) {
+    private void queryMembers() {
+        if (initialMembers.isEmpty()) {
             port.send(members.get(), new RegisterMessage.Who().encode());
         }
     }
 
     private void met(RegisterMessage.These these) {
-        if (founders.isEmpty() && !these.acceptors().isEmpty()) {
+        if (initialMembers.isEmpty() && !these.acceptors().isEmpty()) {
             port.keep(numbered(JOINED, these.encode()));
         }
     }
 
-    SortedSet<Integer> founders() {
-        return founders;
+    SortedSet<Integer> initialMembers() {
+        return initialMembers;
     }
 
     void start() {
-        if (founders.isEmpty()) {
+        if (initialMembers.isEmpty()) {
             numbers.join(env.random());
         }
         numbers.start(change -> port.keep(numbered(STARTED, change)));
@@ -122,7 +122,7 @@ final class Agreement implements SharedRegisters {
     }
 
     private boolean votes() {
-        return (restored || !numbers.joined()) && founders.contains(env.self());
+        return (restored || !numbers.joined()) && initialMembers.contains(env.self());
     }
 
     /**
@@ -130,23 +130,23 @@ final class Agreement implements SharedRegisters {
      * first apply the entries that the other acceptors have compacted.
      */
     private void restore() {
-        if (founders.isEmpty()) {
-            askWho();
-        } else if (restored || !founders.contains(env.self())) {
+        if (initialMembers.isEmpty()) {
+            queryMembers();
+        } else if (restored || !initialMembers.contains(env.self())) {
             restoration = null;
             return;
         } else {
             if (restoration == null) {
-                restoration = new Restoration(port, founders);
+                restoration = new Restoration(port, initialMembers);
             }
             Acceptor others = restoration.merged();
-            if (!restoration.askSilent() && acceptor.forgotAsMuchAs(others)) {
+            if (!restoration.querySilent() && acceptor.forgotAsMuchAs(others)) {
                 List<ByteWriter> changes = acceptor.changesTo(others, () -> new ByteWriter().u8(ACCEPTOR));
                 changes.add(new ByteWriter().u8(RESTORED));
                 port.keep(changes);
             }
         }
-        env.after(Math.max(TICK_NANOS_MIN, patienceNanos()), this::restore);
+        env.after(Math.max(TICK_NANOS_MIN, timeoutNanos()), this::restore);
     }
 
     private static ByteWriter numbered(int kind, ByteWriter change) {
@@ -164,7 +164,7 @@ final class Agreement implements SharedRegisters {
         busy.add(key);
         tickSoon();
         proposers
-                .computeIfAbsent(key, each -> new Proposer(each, env, numbers, acceptor, acceptors, patienceNanos()))
+                .computeIfAbsent(key, each -> new Proposer(each, env, numbers, acceptor, acceptors, timeoutNanos()))
                 .add(new Proposer.Change(change, then, deadline));
     }
 
@@ -189,22 +189,22 @@ final class Agreement implements SharedRegisters {
 
     /** Reads the registers from one key up to, not including, another. */
     void read(String from, String to, Read then) {
-        if (founders.isEmpty()) {
-            askWho();
+        if (initialMembers.isEmpty()) {
+            queryMembers();
             env.after(0, () -> then.failed("it is not known yet who the acceptors are"));
             return;
         }
-        Look look = new Look(++lastReading, from, to);
+        Look scan = new Look(++lastReading, from, to);
         long now = env.monotonicNanos();
-        readings.put(look.id(), new Reading(look, acceptors.majority(), now, now + requestNanos, then));
+        readings.put(scan.id(), new Reading(scan, acceptors.majority(), now, now + requestNanos, then));
         tickSoon();
-        look(look);
+        scan(scan);
     }
 
-    private void look(Look look) {
-        port.send(founders, look.encode());
+    private void scan(Look scan) {
+        port.send(initialMembers, scan.encode());
         if (votes()) {
-            seen(env.self(), acceptor.look(look));
+            seen(env.self(), acceptor.scan(scan));
         }
     }
 
@@ -213,7 +213,7 @@ final class Agreement implements SharedRegisters {
         if (reading == null) {
             return;
         }
-        if (reading.look.from().compareTo(seen.kept()) < 0) {
+        if (reading.scan.from().compareTo(seen.kept()) < 0) {
             readings.remove(seen.id());
             reading.then.forgotten(node);
             return;
@@ -222,14 +222,14 @@ final class Agreement implements SharedRegisters {
         if (reading.decided()) {
             readings.remove(seen.id());
             reading.finish();
-        } else if (reading.heardAll(founders.size())) {
+        } else if (reading.allReplied(initialMembers.size())) {
             decide(reading);
         }
     }
 
     /** Resolves each key on which the acceptors disagree by proposing the identity function. */
     private void decide(Reading reading) {
-        readings.remove(reading.look.id());
+        readings.remove(reading.scan.id());
         boolean[] over = {false};
         for (String key : List.copyOf(reading.undecided())) {
             change(key, value -> value, reading.deadline, outcome -> {
@@ -259,7 +259,7 @@ final class Agreement implements SharedRegisters {
     // Time.
 
     /** The timeout after which a request is resent to the acceptors. */
-    private long patienceNanos() {
+    private long timeoutNanos() {
         return requestNanos / 8;
     }
 
@@ -287,13 +287,13 @@ final class Agreement implements SharedRegisters {
 
     private void tick(Reading reading, long now) {
         if (now >= reading.deadline) {
-            readings.remove(reading.look.id());
+            readings.remove(reading.scan.id());
             reading.then.failed("no majority of the acceptors answered in time");
-        } else if (reading.heard()) {
+        } else if (reading.hasQuorum()) {
             decide(reading);
-        } else if (now - reading.askedNanos >= patienceNanos()) {
-            reading.askedNanos = now;
-            look(reading.look);
+        } else if (now - reading.sentNanos >= timeoutNanos()) {
+            reading.sentNanos = now;
+            scan(reading.scan);
         }
     }
 
@@ -302,13 +302,13 @@ final class Agreement implements SharedRegisters {
     void receive(int peer, ByteReader bytes) {
         RegisterMessage message = RegisterMessage.decode(bytes);
         if (message instanceof Request request) {
-            asked(peer, request);
-        } else if (message instanceof Look look) {
+            onRequest(peer, request);
+        } else if (message instanceof Look scan) {
             if (votes()) {
-                port.send(peer, acceptor.look(look).encode());
+                port.send(peer, acceptor.scan(scan).encode());
             }
         } else if (message instanceof RegisterMessage.Who) {
-            port.send(peer, new RegisterMessage.These(founders).encode());
+            port.send(peer, new RegisterMessage.These(initialMembers).encode());
         } else if (message instanceof RegisterMessage.These these) {
             met(these);
         } else if (message instanceof RegisterMessage.Recall recall) {
@@ -321,7 +321,7 @@ final class Agreement implements SharedRegisters {
             if (restoration != null) {
                 restoration.take(peer, recalled);
             }
-        } else if (!founders.contains(peer)) {
+        } else if (!initialMembers.contains(peer)) {
             throw new MalformedException("an answer of who is no acceptor");
         } else if (message instanceof Seen seen) {
             seen(peer, seen);
@@ -330,7 +330,7 @@ final class Agreement implements SharedRegisters {
         }
     }
 
-    private void asked(int node, Request request) {
+    private void onRequest(int node, Request request) {
         if (votes()) {
             if (requests.isEmpty()) {
                 env.after(0, this::answer);
@@ -354,12 +354,12 @@ final class Agreement implements SharedRegisters {
                 port.send(who.get(i), votes.get(i).encode());
             }
             if (all.get(i) instanceof Accept accept && votes.get(i) instanceof RegisterMessage.Accepted) {
-                tell(accept.key(), accept.held().value());
+                notifyWatchers(accept.key(), accept.held().value());
             }
         }
     }
 
-    private void tell(String key, byte[] value) {
+    private void notifyWatchers(String key, byte[] value) {
         watchers.forEach((prefix, watcher) -> {
             if (key.startsWith(prefix)) {
                 watcher.accept(key, value);
@@ -385,7 +385,7 @@ final class Agreement implements SharedRegisters {
         switch (kind) {
             case STARTED -> numbers.apply(change);
             case ACCEPTOR -> acceptor.apply(change);
-            case JOINED -> founders.addAll(((RegisterMessage.These) RegisterMessage.decode(change)).acceptors());
+            case JOINED -> initialMembers.addAll(((RegisterMessage.These) RegisterMessage.decode(change)).acceptors());
             case RESTORED -> restored = true;
             default -> throw new MalformedException("no change of kind " + kind);
         }
@@ -393,8 +393,8 @@ final class Agreement implements SharedRegisters {
 
     void save(ByteWriter to) {
         numbers.save(to);
-        to.varint(founders.size());
-        founders.forEach(to::varint);
+        to.varint(initialMembers.size());
+        initialMembers.forEach(to::varint);
         acceptor.save(to);
         if (numbers.joined()) {
             to.bool(restored);
@@ -403,7 +403,7 @@ final class Agreement implements SharedRegisters {
 
     void load(ByteReader from) {
         numbers.apply(from);
-        founders.addAll(RegisterMessage.nodes(from));
+        initialMembers.addAll(RegisterMessage.nodes(from));
         acceptor.load(from);
         restored = numbers.joined() && from.bool();
     }

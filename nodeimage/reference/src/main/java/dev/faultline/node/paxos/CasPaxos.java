@@ -37,12 +37,12 @@ public final class CasPaxos implements Part, Service, SharedRegisters {
     /**
      * Creates this node's part of the registers.
      *
-     * @param founders the cluster's initial members
+     * @param initialMembers the cluster's initial members
      * @param requestNanos the request timeout, after which the outcome may be unknown
      * @param bugs the seeded bugs, of which only {@link Bug#BALLOT_REUSED} applies
      */
-    public CasPaxos(Port port, SortedSet<Integer> founders, long requestNanos, Set<Bug> bugs) {
-        agreement = new Agreement(port, founders, requestNanos, bugs);
+    public CasPaxos(Port port, SortedSet<Integer> initialMembers, long requestNanos, Set<Bug> bugs) {
+        agreement = new Agreement(port, initialMembers, requestNanos, bugs);
     }
 
     /** Sets the nodes from which a late joiner, which is created without founders, discovers the acceptors. */

@@ -42,8 +42,8 @@ final class CatchUp {
     }
 
     /** Queues a read until this node has caught up. */
-    void read(Asked asked) {
-        reads.add(asked);
+    void read(Asked pending) {
+        reads.add(pending);
         begin();
     }
 
@@ -60,7 +60,7 @@ final class CatchUp {
             @Override
             public void values(SortedMap<String, byte[]> values) {
                 values.forEach((key, entry) -> log.learn(Slots.slot(key), entry));
-                current.forEach(asked -> asked.answer(replay.read(((Command) asked.request).operation())));
+                current.forEach(pending -> pending.answer(replay.read(((Command) pending.request).operation())));
                 end(0);
             }
 

@@ -33,8 +33,8 @@ final class LogProposal {
                 return Held.NO_VALUE;
             }
             List<byte[]> commands = new ArrayList<>(all.size());
-            for (Asked asked : all) {
-                commands.add(new LogCommand.Asked(asked.request).stamped(stampNanos));
+            for (Asked pending : all) {
+                commands.add(new LogCommand.Asked(pending.request).stamped(stampNanos));
             }
             entry = new LogEntry(id, commands);
         }
@@ -46,8 +46,8 @@ final class LogProposal {
         return entry != null;
     }
 
-    boolean has(Asked asked) {
-        return all.contains(asked);
+    boolean has(Asked pending) {
+        return all.contains(pending);
     }
 
     boolean is(LogEntry chosen) {
@@ -62,6 +62,6 @@ final class LogProposal {
 
     /** The requests that have no response yet. */
     List<Asked> open() {
-        return all.stream().filter(asked -> !asked.answered()).toList();
+        return all.stream().filter(pending -> !pending.answered()).toList();
     }
 }

@@ -54,16 +54,17 @@ public final class PaxosLog implements Part, Service {
     /**
      * Creates this node's part of the log.
      *
-     * @param founders the initial members, which are the acceptors forever, as in {@link CasPaxos}
+     * @param initialMembers the initial members, which are the acceptors forever, as in {@link CasPaxos}
      * @param requestNanos the request timeout, after which the outcome may be unknown
      * @param bugs the seeded bugs, of which {@link Bug#BALLOT_REUSED} and those of {@link ReplicatedMachine} apply
      */
-    public PaxosLog(Port port, SortedSet<Integer> founders, PaxosLogOptions options, long requestNanos, Set<Bug> bugs) {
+    public PaxosLog(
+            Port port, SortedSet<Integer> initialMembers, PaxosLogOptions options, long requestNanos, Set<Bug> bugs) {
         this.port = port;
         this.env = port.env();
         this.options = options;
         this.requestNanos = requestNanos;
-        agreement = new Agreement(new NumberedPort(port, AGREEMENT), founders, requestNanos, bugs);
+        agreement = new Agreement(new NumberedPort(port, AGREEMENT), initialMembers, requestNanos, bugs);
         replay = new Replay(env, new ReplicatedMachine(bugs));
         catchUp = new CatchUp(env, agreement, replay, new Chosen());
     }
@@ -117,25 +118,26 @@ public final class PaxosLog implements Part, Service {
 
     /** Like {@link Service#serve}, but also for a command in a session, or a request to open or close a session. */
     public void serve(Request request, Answer answer) {
-        Asked asked = new Asked(request, answer);
+        Asked pending = new Asked(request, answer);
         if (!(request instanceof Command command)
                 || !command.operation().reads()
                 || options.reads() == PaxosLogOptions.Reads.ENTRY) {
-            env.after(requestNanos, () -> giveUp(asked));
-            waiting.add(asked);
+            env.after(requestNanos, () -> giveUp(pending));
+            waiting.add(pending);
             propose();
         } else if (options.reads() == PaxosLogOptions.Reads.LOCAL && !(command.operation() instanceof LockOperation)) {
-            asked.answer(replay.read(command.operation()));
+            pending.answer(replay.read(command.operation()));
         } else {
             env.after(
-                    requestNanos, () -> asked.answer(new Response.Refused("no majority told in time what is current")));
-            catchUp.read(asked);
+                    requestNanos,
+                    () -> pending.answer(new Response.Refused("no majority told in time what is current")));
+            catchUp.read(pending);
         }
     }
 
-    private void giveUp(Asked asked) {
-        boolean tried = proposal != null && proposal.tried() && proposal.has(asked);
-        asked.answer(
+    private void giveUp(Asked pending) {
+        boolean tried = proposal != null && proposal.tried() && proposal.has(pending);
+        pending.answer(
                 tried
                         ? new Response.Unknown("proposed, and not known to be chosen in time")
                         : new Response.Refused("not proposed in time"));
@@ -174,7 +176,7 @@ public final class PaxosLog implements Part, Service {
         } else if (mine.tried()) {
             byte[] entry = mine.entry(0);
             ByteWriter message = new ByteWriter().u8(CHOSEN).varint(mine.slot).bytes(entry);
-            port.send(agreement.founders(), message);
+            port.send(agreement.initialMembers(), message);
             learn(mine.slot, entry);
         } else {
             // All requests had timed out, so nothing was written.
@@ -234,7 +236,8 @@ public final class PaxosLog implements Part, Service {
             proposal = null;
             if (mine.tried()) {
                 mine.open()
-                        .forEach(asked -> asked.answer(new Response.Unknown("proposed, and chosen or not long ago")));
+                        .forEach(pending ->
+                                pending.answer(new Response.Unknown("proposed, and chosen or not long ago")));
             } else {
                 waiting.addAll(0, mine.open());
             }

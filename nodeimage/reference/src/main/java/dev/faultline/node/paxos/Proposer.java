@@ -57,11 +57,11 @@ final class Proposer {
     private final Numbers numbers;
     private final Acceptor own;
     private final Acceptors acceptors;
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     private List<Change> waiting = new ArrayList<>();
     private Phase phase = Phase.IDLE;
-    private long askedNanos;
+    private long sentNanos;
     private long greatestRound;
 
     /**
@@ -88,14 +88,14 @@ final class Proposer {
 
     private int nextPromised;
 
-    /** Requests are resent to the acceptors after {@code patienceNanos}. */
-    Proposer(String key, Env env, Numbers numbers, Acceptor own, Acceptors acceptors, long patienceNanos) {
+    /** Requests are resent to the acceptors after {@code timeoutNanos}. */
+    Proposer(String key, Env env, Numbers numbers, Acceptor own, Acceptors acceptors, long timeoutNanos) {
         this.key = key;
         this.env = env;
         this.numbers = numbers;
         this.own = own;
         this.acceptors = acceptors;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
     }
 
     void add(Change change) {
@@ -131,12 +131,12 @@ final class Proposer {
     private void prepare() {
         newest = Ballot.NONE;
         held = Held.NOTHING;
-        ask(Phase.PREPARING, new Prepare(key, ballot));
+        startPhase(Phase.PREPARING, new Prepare(key, ballot));
     }
 
-    private void ask(Phase now, RegisterMessage.Request request) {
+    private void startPhase(Phase now, RegisterMessage.Request request) {
         phase = now;
-        askedNanos = env.monotonicNanos();
+        sentNanos = env.monotonicNanos();
         agreed.clear();
         refused.clear();
         acceptors.ask(request);
@@ -163,7 +163,7 @@ final class Proposer {
         }
         next = greater();
         nextPromised = 0;
-        ask(Phase.ACCEPTING, new Accept(key, ballot, next, held));
+        startPhase(Phase.ACCEPTING, new Accept(key, ballot, next, held));
     }
 
     /** Handles a vote, which may be late or a duplicate. */
@@ -241,8 +241,8 @@ final class Proposer {
     private void backOff() {
         phase = Phase.BACKING_OFF;
         nextPromised = 0;
-        long most = BACK_OFF_NANOS << Math.min(overtaken++, BACK_OFF_DOUBLED_MAX);
-        env.after(env.random().nextLong(most), () -> {
+        long max = BACK_OFF_NANOS << Math.min(overtaken++, BACK_OFF_DOUBLED_MAX);
+        env.after(env.random().nextLong(max), () -> {
             if (phase == Phase.BACKING_OFF) {
                 ballot = greater();
                 prepare();
@@ -266,8 +266,8 @@ final class Proposer {
             nextPromised = 0;
             rest();
             goOn();
-        } else if (phase != Phase.IDLE && phase != Phase.BACKING_OFF && now - askedNanos >= patienceNanos) {
-            askAgain();
+        } else if (phase != Phase.IDLE && phase != Phase.BACKING_OFF && now - sentNanos >= timeoutNanos) {
+            retry();
         }
         return phase != Phase.IDLE;
     }
@@ -280,11 +280,11 @@ final class Proposer {
         }
     }
 
-    private void askAgain() {
+    private void retry() {
         if (!refused.isEmpty()) {
             backOff();
         } else {
-            askedNanos = env.monotonicNanos();
+            sentNanos = env.monotonicNanos();
             acceptors.ask(phase == Phase.PREPARING ? new Prepare(key, ballot) : new Accept(key, ballot, next, held));
         }
     }

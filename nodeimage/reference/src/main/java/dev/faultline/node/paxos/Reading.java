@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class Reading {
     private static final Copy NONE = new Copy("", Ballot.NONE, Held.NO_VALUE);
 
-    final Look look;
+    final Look scan;
     final SharedRegisters.Read then;
     final long deadline;
-    long askedNanos;
+    long sentNanos;
     private final int majority;
     private final TreeMap<Integer, List<Copy>> answers = new TreeMap<>();
 
@@ -30,10 +30,10 @@ final class Reading {
 
     private final TreeSet<String> undecided = new TreeSet<>();
 
-    Reading(Look look, int majority, long askedNanos, long deadline, SharedRegisters.Read then) {
-        this.look = look;
+    Reading(Look scan, int majority, long sentNanos, long deadline, SharedRegisters.Read then) {
+        this.scan = scan;
         this.majority = majority;
-        this.askedNanos = askedNanos;
+        this.sentNanos = sentNanos;
         this.deadline = deadline;
         this.then = then;
     }
@@ -41,14 +41,14 @@ final class Reading {
     /** Records an acceptor's response, which replaces any earlier one. */
     void take(int node, Seen seen) {
         answers.put(node, seen.copies());
-        if (!heard()) {
+        if (!hasQuorum()) {
             return;
         }
         undecided.clear();
         List<List<Copy>> lists = new ArrayList<>(answers.values());
         int[] next = new int[lists.size()];
         Copy[] copies = new Copy[lists.size()];
-        for (String key = least(lists, next); key != null; key = least(lists, next)) {
+        for (String key = smallest(lists, next); key != null; key = smallest(lists, next)) {
             for (int i = 0; i < copies.length; i++) {
                 List<Copy> list = lists.get(i);
                 copies[i] = next[i] < list.size() && list.get(next[i]).key().equals(key) ? list.get(next[i]++) : NONE;
@@ -58,15 +58,15 @@ final class Reading {
     }
 
     /** The smallest unprocessed key in the responses, or null if none is left. */
-    private static @Nullable String least(List<List<Copy>> lists, int[] next) {
-        String least = null;
+    private static @Nullable String smallest(List<List<Copy>> lists, int[] next) {
+        String smallest = null;
         for (int i = 0; i < next.length; i++) {
             if (next[i] < lists.get(i).size()) {
                 String key = lists.get(i).get(next[i]).key();
-                least = least == null || key.compareTo(least) < 0 ? key : least;
+                smallest = smallest == null || key.compareTo(smallest) < 0 ? key : smallest;
             }
         }
-        return least;
+        return smallest;
     }
 
     /** Decides the key if a majority of the acceptors report the same ballot. */
@@ -87,11 +87,11 @@ final class Reading {
     }
 
     /** Whether a majority answered. */
-    boolean heard() {
+    boolean hasQuorum() {
         return answers.size() >= majority;
     }
 
-    boolean heardAll(int acceptors) {
+    boolean allReplied(int acceptors) {
         return answers.size() == acceptors;
     }
 
@@ -105,7 +105,7 @@ final class Reading {
     }
 
     boolean decided() {
-        return heard() && undecided.isEmpty();
+        return hasQuorum() && undecided.isEmpty();
     }
 
     void finish() {

@@ -109,8 +109,8 @@ sealed interface RegisterMessage {
             refused.promised.encode(to);
         } else if (this instanceof Forgotten forgotten) {
             begin(to, 6, forgotten.key, forgotten.ballot);
-        } else if (this instanceof Look look) {
-            to.u8(7).varint(look.id).text(look.from).text(look.to);
+        } else if (this instanceof Look scan) {
+            to.u8(7).varint(scan.id).text(scan.from).text(scan.to);
         } else if (this instanceof Seen seen) {
             to.u8(8).varint(seen.id).text(seen.kept).varint(seen.copies.size());
             seen.copies.forEach(copy -> {

@@ -17,15 +17,15 @@ final class Restoration {
     private final SortedSet<Integer> silent;
     private final Acceptor merged = new Acceptor();
 
-    Restoration(Port port, SortedSet<Integer> founders) {
+    Restoration(Port port, SortedSet<Integer> initialMembers) {
         this.port = port;
         id = port.env().random().nextLong() >>> 2;
-        silent = new TreeSet<>(founders);
+        silent = new TreeSet<>(initialMembers);
         silent.remove(port.env().self());
     }
 
     /** Queries the acceptors that have not responded, and returns whether there are any. */
-    boolean askSilent() {
+    boolean querySilent() {
         port.send(silent, new RegisterMessage.Recall(id).encode());
         return !silent.isEmpty();
     }

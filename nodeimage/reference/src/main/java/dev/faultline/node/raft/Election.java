@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class Election {
     private final Server server;
     private final TreeSet<Integer> votes = new TreeSet<>();
-    private Purpose asking = Purpose.PRE_VOTE;
+    private Purpose phase = Purpose.PRE_VOTE;
     private Env.@Nullable Timer timeout;
     private Env.@Nullable Timer again;
     /** The current randomized election timeout. */
-    private long patienceNanos;
+    private long timeoutNanos;
 
     private long waitsSinceNanos;
     private long heardNanos;
-    private boolean heard;
-    private boolean heardOfPeer;
+    private boolean leaderSeen;
+    private boolean peerSeen;
     private int timeouts;
 
     Election(Server server) {
@@ -32,7 +32,7 @@ final class Election {
     void start() {
         if (server.options.leases()) {
             // Just before it stopped, this server may have acknowledged a heartbeat that backs a lease.
-            heardOfLeader();
+            onLeaderContact();
         }
         restartTimer();
     }
@@ -41,15 +41,15 @@ final class Election {
      * Records a message from the current leader. The timer checks this when it fires, which is cheaper than resetting
      * it for every message.
      */
-    void heardOfLeader() {
-        heard = true;
+    void onLeaderContact() {
+        leaderSeen = true;
         heardNanos = server.env.monotonicNanos();
         waitsSinceNanos = heardNanos;
     }
 
     /** Records that a message has arrived from any other server. */
-    void heardOfPeer() {
-        heardOfPeer = true;
+    void onPeerContact() {
+        peerSeen = true;
     }
 
     /** Restarts the election timer with a random timeout, so that split votes are rare (3.4). */
@@ -57,13 +57,13 @@ final class Election {
         stop(timeout);
         long min = server.options.electionMinNanos();
         long max = server.options.electionMaxNanos();
-        patienceNanos = server.env.random().nextLong(min, max);
+        timeoutNanos = server.env.random().nextLong(min, max);
         waitsSinceNanos = server.env.monotonicNanos();
-        timeout = server.env.after(patienceNanos, this::waited);
+        timeout = server.env.after(timeoutNanos, this::waited);
     }
 
     private void waited() {
-        long left = waitsSinceNanos + patienceNanos - server.env.monotonicNanos();
+        long left = waitsSinceNanos + timeoutNanos - server.env.monotonicNanos();
         if (left > 0) {
             timeout = server.env.after(left, this::waited);
         } else {
@@ -76,11 +76,11 @@ final class Election {
             return;
         }
         restartTimer();
-        if (server.has(Bug.RESTART_BOOTSTRAPS_ALONE) && server.term() > 0 && !heardOfPeer && ++timeouts == 2) {
+        if (server.has(Bug.RESTART_BOOTSTRAPS_ALONE) && server.term() > 0 && !peerSeen && ++timeouts == 2) {
             server.bootstrapAlone();
         }
         // A sole voter elects itself at once, and needs disk space to persist its vote.
-        server.room.forThis(this::standForElection);
+        server.diskFull.forThis(this::standForElection);
     }
 
     private void standForElection() {
@@ -93,7 +93,7 @@ final class Election {
         }
         server.become(Role.PRE_CANDIDATE, 0);
         server.tell("pre-votes", "asks whether it could win term " + (server.term() + 1), 0);
-        ask(Purpose.PRE_VOTE);
+        requestVotes(Purpose.PRE_VOTE);
     }
 
     /**
@@ -106,33 +106,33 @@ final class Election {
         server.become(Role.CANDIDATE, 0);
         server.tell("campaigns", "campaigns in term " + server.term(), 0);
         restartTimer();
-        ask(purpose);
+        requestVotes(purpose);
     }
 
-    private void ask(Purpose purpose) {
-        asking = purpose;
+    private void requestVotes(Purpose purpose) {
+        phase = purpose;
         votes.clear();
         votes.add(server.self());
         if (!counted()) {
-            askThoseWhoDidNotAnswer();
+            resendVoteRequests();
         }
     }
 
     /** Resends the request to voters that have not granted it, for as long as the campaign lasts (3.3). */
-    private void askThoseWhoDidNotAnswer() {
+    private void resendVoteRequests() {
         stop(again);
         if (server.role() != Role.PRE_CANDIDATE && server.role() != Role.CANDIDATE) {
             return;
         }
         long last = server.store.lastIndex();
-        long term = asking == Purpose.PRE_VOTE ? server.term() + 1 : server.term();
-        RequestVote request = new RequestVote(term, last, server.store.term(last), asking);
+        long term = phase == Purpose.PRE_VOTE ? server.term() + 1 : server.term();
+        RequestVote request = new RequestVote(term, last, server.store.term(last), phase);
         for (int peer : server.configuration().members()) {
             if (server.configuration().votes(peer) && !votes.contains(peer)) {
                 server.send(peer, request);
             }
         }
-        again = server.env.after(server.options.heartbeatNanos(), this::askThoseWhoDidNotAnswer);
+        again = server.env.after(server.options.heartbeatNanos(), this::resendVoteRequests);
     }
 
     void requested(int candidate, RequestVote request) {
@@ -160,7 +160,7 @@ final class Election {
      */
     private boolean mayStillHaveALeader() {
         return server.leads()
-                || (heard && server.env.monotonicNanos() - heardNanos < server.options.electionMinNanos());
+                || (leaderSeen && server.env.monotonicNanos() - heardNanos < server.options.electionMinNanos());
     }
 
     /** Allows one vote per term (3.4), and only for a log at least as up-to-date as this server's (3.6.1). */
@@ -200,7 +200,7 @@ final class Election {
             stop(timeout);
             server.become(Role.LEADER, server.self());
             server.tell("leads", "leads term " + server.term(), server.self());
-            if (!server.room.forThis(server.replication::begin)) {
+            if (!server.diskFull.forThis(server.replication::begin)) {
                 // The disk is too full for the new leader's no-op entry.
                 server.become(Role.FOLLOWER, 0);
             }

@@ -40,7 +40,7 @@ final class FollowerLog {
             return false;
         }
         server.become(Role.FOLLOWER, leader);
-        server.election.heardOfLeader();
+        server.election.onLeaderContact();
         return true;
     }
 
@@ -90,7 +90,7 @@ final class FollowerLog {
     }
 
     private long keeps(Runnable step, AppendEntries message, Entry first) {
-        return server.room.forThis(step) ? message.lastIndex() : first.index() - 1;
+        return server.diskFull.forThis(step) ? message.lastIndex() : first.index() - 1;
     }
 
     private void replaceFrom(long index, List<Entry> entries) {

@@ -87,7 +87,7 @@ final class Membership {
 
     /** Appends a configuration, or steps down if the disk is full, so that the next leader finishes the change. */
     private void append(Configuration configuration) {
-        if (!server.room.forThis(() -> server.replication.append(Kind.CONFIGURATION, configuration.encode()))) {
+        if (!server.diskFull.forThis(() -> server.replication.append(Kind.CONFIGURATION, configuration.encode()))) {
             server.become(Role.FOLLOWER, 0);
             return;
         }

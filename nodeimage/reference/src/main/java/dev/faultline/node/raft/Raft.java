@@ -70,8 +70,8 @@ public final class Raft {
             server.tell("ignores", "a malformed message of Raft of n" + peer + ": " + e.getMessage(), peer);
             return;
         }
-        server.election.heardOfPeer();
-        server.room.forThis(() -> handle(peer, decoded));
+        server.election.onPeerContact();
+        server.diskFull.forThis(() -> handle(peer, decoded));
     }
 
     /** If the disk is too full to persist a message's effect, the message is treated as lost. */
@@ -91,7 +91,7 @@ public final class Raft {
         } else if (decoded instanceof TimeoutNow m) {
             server.transfer.received(m);
         } else if (decoded instanceof AskReadIndex m) {
-            server.readIndex.asked(peer, m);
+            server.readIndex.onRequest(peer, m);
         } else if (decoded instanceof ReadIndexIs m) {
             server.readIndex.answered(m);
         }
@@ -125,7 +125,7 @@ public final class Raft {
             return Optional.of(proposal);
         } catch (StorageException e) {
             if (e.full()) {
-                server.room.lacks();
+                server.diskFull.lacks();
                 server.transfer.beginWithAnyone();
             }
             throw e;

@@ -23,11 +23,11 @@ final class ReadIndex {
 
     private final Server server;
     private final List<LongConsumer> next = new ArrayList<>();
-    private final Deque<Asked> asked = new ArrayDeque<>();
+    private final Deque<Asked> pending = new ArrayDeque<>();
     private final TreeMap<Long, List<ReadDone>> waiting = new TreeMap<>();
     private final TreeMap<Long, ReadDone> forwarded = new TreeMap<>();
     private long lastId;
-    private boolean roundComes;
+    private boolean roundScheduled;
 
     ReadIndex(Server server) {
         this.server = server;
@@ -39,7 +39,7 @@ final class ReadIndex {
                 done.ready();
                 return;
             }
-            ask(index -> serveAt(index, done));
+            request(index -> serveAt(index, done));
         } else if (server.leader() != 0) {
             forward(done);
         } else {
@@ -47,10 +47,10 @@ final class ReadIndex {
         }
     }
 
-    private void ask(LongConsumer told) {
-        next.add(told);
-        if (!roundComes) {
-            roundComes = true;
+    private void request(LongConsumer callback) {
+        next.add(callback);
+        if (!roundScheduled) {
+            roundScheduled = true;
             server.env.after(0, this::beginRound);
         }
     }
@@ -60,7 +60,7 @@ final class ReadIndex {
      * term, because until then its commit index may be stale.
      */
     private void beginRound() {
-        roundComes = false;
+        roundScheduled = false;
         if (next.isEmpty() || !server.replication.knowsWhatIsCommitted()) {
             return;
         }
@@ -68,14 +68,14 @@ final class ReadIndex {
         next.clear();
         long index = server.commit();
         long round = server.replication.nextRound();
-        these.forEach(told -> asked.addLast(new Asked(round, index, told)));
+        these.forEach(callback -> pending.addLast(new Asked(round, index, callback)));
         server.replication.beginRound();
     }
 
     /** Confirms the reads that arrived before the start of a round that a quorum has acknowledged. */
     void answered(long round) {
-        while (!asked.isEmpty() && asked.getFirst().round() <= round) {
-            Asked confirmed = asked.removeFirst();
+        while (!pending.isEmpty() && pending.getFirst().round() <= round) {
+            Asked confirmed = pending.removeFirst();
             confirmed.told().accept(confirmed.index());
         }
     }
@@ -102,10 +102,10 @@ final class ReadIndex {
     /** Rejects all unconfirmed reads when the leader steps down. */
     void end() {
         List<LongConsumer> unknown = new ArrayList<>(next);
-        asked.forEach(a -> unknown.add(a.told()));
+        pending.forEach(a -> unknown.add(a.told()));
         next.clear();
-        asked.clear();
-        unknown.forEach(told -> told.accept(NONE));
+        pending.clear();
+        unknown.forEach(callback -> callback.accept(NONE));
     }
 
     private void forward(ReadDone done) {
@@ -114,26 +114,26 @@ final class ReadIndex {
         long id = lastId;
         forwarded.put(id, done);
         server.send(server.leader(), new AskReadIndex(server.term(), id));
-        server.env.after(server.options.electionMaxNanos(), () -> told(id, NONE));
+        server.env.after(server.options.electionMaxNanos(), () -> onReply(id, NONE));
     }
 
-    private void told(long id, long index) {
+    private void onReply(long id, long index) {
         ReadDone done = forwarded.remove(id);
         if (done != null) {
             serveAt(index, done);
         }
     }
 
-    void asked(int follower, AskReadIndex question) {
-        LongConsumer answer = index -> server.send(follower, new ReadIndexIs(server.term(), question.id(), index));
+    void onRequest(int follower, AskReadIndex request) {
+        LongConsumer answer = index -> server.send(follower, new ReadIndexIs(server.term(), request.id(), index));
         if (server.leads()) {
-            ask(answer);
+            request(answer);
         } else {
             answer.accept(NONE);
         }
     }
 
     void answered(ReadIndexIs answer) {
-        told(answer.id(), answer.index());
+        onReply(answer.id(), answer.index());
     }
 }

@@ -19,7 +19,7 @@ final class Replication {
     private final Server server;
     private final TreeMap<Integer, Follower> followers = new TreeMap<>();
     private Env.@Nullable Timer heartbeat;
-    private boolean flushComes;
+    private boolean flushScheduled;
     private boolean anyAnswered;
     private long syncedIndex;
     private long firstOfTerm;
@@ -79,8 +79,8 @@ final class Replication {
         if (kind == Entry.Kind.CONFIGURATION) {
             meetFollowers();
         }
-        if (!flushComes) {
-            flushComes = true;
+        if (!flushScheduled) {
+            flushScheduled = true;
             server.env.after(0, this::flush);
         }
         return new Proposal(entry.index(), entry.term());
@@ -88,7 +88,7 @@ final class Replication {
 
     /** Replicates in parallel with the leader's own sync (10.2.1). The leader counts itself only after the sync. */
     private void flush() {
-        flushComes = false;
+        flushScheduled = false;
         if (!server.leads()) {
             return;
         }
@@ -135,7 +135,7 @@ final class Replication {
             return;
         }
         for (Follower follower : followers.values()) {
-            lookForLosses(follower);
+            detectLosses(follower);
         }
         beginRound();
     }
@@ -152,7 +152,7 @@ final class Replication {
         return follower != null && follower.answeredNanos - nanos >= 0;
     }
 
-    private static void lookForLosses(Follower follower) {
+    private static void detectLosses(Follower follower) {
         follower.probing = false;
         if (!follower.inFlight.isEmpty() && follower.matchIndex == follower.matchAtHeartbeat) {
             follower.probe(follower.matchIndex + 1);
@@ -254,7 +254,7 @@ final class Replication {
                 server.transfer.caughtUp(follower);
                 server.membership.caughtUp(follower);
             }
-        } else if (isNews(follower, answer.prevIndex())) {
+        } else if (isFresh(follower, answer.prevIndex())) {
             follower.probe(Math.max(1, Math.min(answer.prevIndex(), answer.index() + 1)));
         }
         if (server.leads()) {
@@ -263,7 +263,7 @@ final class Replication {
     }
 
     /** Whether a rejection concerns the current attempt, and not a superseded request. */
-    private static boolean isNews(Follower follower, long prevIndex) {
+    private static boolean isFresh(Follower follower, long prevIndex) {
         return follower.mode == Follower.Mode.PROBE
                 ? prevIndex == follower.nextIndex - 1
                 : follower.mode == Follower.Mode.PIPELINE && prevIndex >= follower.matchIndex;

@@ -8,7 +8,7 @@ import dev.faultline.node.StorageException;
  */
 final class Room {
     private final Server server;
-    private boolean lacking;
+    private boolean full;
 
     Room(Server server) {
         this.server = server;
@@ -34,16 +34,16 @@ final class Room {
 
     /** Records that the disk is full. This is logged only once until a write succeeds. */
     void lacks() {
-        if (!lacking) {
-            lacking = true;
+        if (!full) {
+            full = true;
             server.tell("no-room", "the disk is full; it keeps and promises nothing new", 0);
         }
     }
 
     /** Records a successful write. */
     void found() {
-        if (lacking) {
-            lacking = false;
+        if (full) {
+            full = false;
             server.tell("room", "the disk has room again", 0);
         }
     }

@@ -27,7 +27,7 @@ final class Server {
     final LeaseReads lease;
     final Transfer transfer;
     final Membership membership;
-    final Room room;
+    final Room diskFull;
     private final Sender sender;
 
     private long term;
@@ -54,7 +54,7 @@ final class Server {
         lease = new LeaseReads(this);
         transfer = new Transfer(this);
         membership = new Membership(this);
-        room = new Room(this);
+        diskFull = new Room(this);
     }
 
     void start(Configuration initial) {
@@ -152,7 +152,7 @@ final class Server {
             }
             throw e;
         }
-        room.found();
+        diskFull.found();
     }
 
     void become(Role newRole, int newLeader) {
@@ -193,7 +193,7 @@ final class Server {
     void append(List<Entry> entries) {
         store.append(entries);
         wrote();
-        room.found();
+        diskFull.found();
         entries.forEach(configurations::appended);
     }
 

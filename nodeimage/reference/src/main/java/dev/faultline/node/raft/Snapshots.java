@@ -80,7 +80,7 @@ final class Snapshots {
         }
         if (since >= server.options.snapshotEntries() && applied >= notBefore) {
             byte[] state = losesTail ? early : server.applier.snapshot();
-            if (!server.room.forThis(() -> take(applied, state))) {
+            if (!server.diskFull.forThis(() -> take(applied, state))) {
                 notBefore = applied + Math.max(1, server.options.snapshotEntries() / LATER);
             }
         }

@@ -86,8 +86,8 @@ final class FileStorage implements Storage, AutoCloseable {
     public byte[] read(String file, long offset, int length) {
         try {
             FileChannel channel = channel(file);
-            long there = Math.max(0, channel.size() - offset);
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(length, there));
+            long available = Math.max(0, channel.size() - offset);
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(length, available));
             while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
                 // Read until the buffer is full or the file ends.
             }

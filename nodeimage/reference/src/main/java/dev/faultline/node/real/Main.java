@@ -51,7 +51,7 @@ public final class Main {
             CompletableFuture<RealNode> started = new CompletableFuture<>();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 started.join().close();
-                log.say("ended");
+                log.log("ended");
             }));
             started.complete(RealNode.start(options, program, System.err, cause -> {
                 log.failed(cause);

@@ -16,7 +16,7 @@ final class NodeLog {
         this.to = to;
     }
 
-    void say(String line) {
+    void log(String line) {
         to.println(Instant.now() + " node " + self + ": " + line.replace('\n', ' '));
     }
 
@@ -28,20 +28,20 @@ final class NodeLog {
         if (event.subject() > 0) {
             line.append(", node ").append(event.subject());
         }
-        say(line.append(": ").append(event.detail()).toString());
+        log(line.append(": ").append(event.detail()).toString());
     }
 
     /** Logs a connection that is closed for a protocol error or a timeout. I/O errors are routine and are skipped. */
     void refused(Channel channel, Throwable cause) {
         if (!(cause instanceof IOException)) {
-            say("closes the connection from " + channel.remoteAddress() + ": " + words(cause));
+            log("closes the connection from " + channel.remoteAddress() + ": " + words(cause));
         }
     }
 
     /** Logs a failure in one line, with its top stack frame. */
     void failed(Throwable cause) {
         StackTraceElement[] trace = cause.getStackTrace();
-        say("stops: " + words(cause) + (trace.length == 0 ? "" : " at " + trace[0]));
+        log("stops: " + words(cause) + (trace.length == 0 ? "" : " at " + trace[0]));
     }
 
     private static String words(Throwable cause) {

@@ -125,20 +125,19 @@ record NodeOptions(
         return value;
     }
 
-    private static int number(Map<String, String> given, String name, int least, int most) {
-        return number(name, required(given, name), least, most);
+    private static int number(Map<String, String> given, String name, int min, int max) {
+        return number(name, required(given, name), min, max);
     }
 
-    private static int number(String name, String text, int least, int most) {
+    private static int number(String name, String text, int min, int max) {
         try {
             int number = Integer.parseInt(text);
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
             // Reported below, like a number that is out of range.
         }
-        throw new IllegalArgumentException(
-                name + " must be a number from " + least + " to " + most + " but is " + text);
+        throw new IllegalArgumentException(name + " must be a number from " + min + " to " + max + " but is " + text);
     }
 }

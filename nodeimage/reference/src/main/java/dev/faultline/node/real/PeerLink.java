@@ -26,15 +26,15 @@ final class PeerLink {
     private static final int WAITING_BYTES_MAX = 8 << 20;
     private static final long PING_MILLIS = 300;
     private static final long SILENCE_MILLIS_MAX = 3000;
-    private static final long BACK_OFF_MILLIS_LEAST = 20;
-    private static final long BACK_OFF_MILLIS_MOST = 1000;
+    private static final long BACK_OFF_MILLIS_MIN = 20;
+    private static final long BACK_OFF_MILLIS_MAX = 1000;
 
     private final EventLoopGroup loop;
     private final Hello hello;
     private final Address address;
     private final RandomGenerator random;
     private @Nullable Channel channel;
-    private long backOffMillis = BACK_OFF_MILLIS_LEAST;
+    private long backOffMillis = BACK_OFF_MILLIS_MIN;
     private boolean closed;
     private long dropped;
 
@@ -68,10 +68,10 @@ final class PeerLink {
                         new WriteBufferWaterMark(WAITING_BYTES_MAX / 2, WAITING_BYTES_MAX))
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
-                    protected void initChannel(Channel made) {
-                        Frames.addTo(made.pipeline(), Frames.PEER_BYTES_MAX);
-                        made.pipeline().addLast(new ReadTimeoutHandler(SILENCE_MILLIS_MAX, TimeUnit.MILLISECONDS));
-                        made.pipeline().addLast(new Ends());
+                    protected void initChannel(Channel opened) {
+                        Frames.addTo(opened.pipeline(), Frames.PEER_BYTES_MAX);
+                        opened.pipeline().addLast(new ReadTimeoutHandler(SILENCE_MILLIS_MAX, TimeUnit.MILLISECONDS));
+                        opened.pipeline().addLast(new Ends());
                     }
                 })
                 .connect(address.unresolved())
@@ -102,7 +102,7 @@ final class PeerLink {
             return;
         }
         long millis = random.nextLong(backOffMillis / 2, backOffMillis + 1);
-        backOffMillis = Math.min(BACK_OFF_MILLIS_MOST, backOffMillis * 2);
+        backOffMillis = Math.min(BACK_OFF_MILLIS_MAX, backOffMillis * 2);
         loop.schedule(this::connect, millis, TimeUnit.MILLISECONDS);
     }
 
@@ -129,7 +129,7 @@ final class PeerLink {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf pong) {
-            backOffMillis = BACK_OFF_MILLIS_LEAST;
+            backOffMillis = BACK_OFF_MILLIS_MIN;
         }
 
         @Override

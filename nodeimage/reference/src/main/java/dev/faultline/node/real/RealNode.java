@@ -86,7 +86,7 @@ final class RealNode implements AutoCloseable {
             Frames.addTo(pipeline, Frames.CLIENT_BYTES_MAX);
             pipeline.addLast(clients.handler());
         });
-        log.say("listens to nodes on port " + options.address().port() + " and to clients on port "
+        log.log("listens to nodes on port " + options.address().port() + " and to clients on port "
                 + options.clientPort());
     }
 

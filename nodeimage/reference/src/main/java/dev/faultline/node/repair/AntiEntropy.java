@@ -171,14 +171,14 @@ public final class AntiEntropy implements Part {
             forget(over);
             others().forEach(member -> send(member, over));
         }
-        Deleted question = tombstones.question();
-        if (question != null) {
-            if (tombstones.waitsFor(env.self()) && knows(question.tombstones())) {
-                known(env.self(), question.number());
+        Deleted request = tombstones.request();
+        if (request != null) {
+            if (tombstones.waitsFor(env.self()) && knows(request.tombstones())) {
+                known(env.self(), request.number());
             }
             others().stream()
                     .filter(member -> roster.up(member) && tombstones.waitsFor(member))
-                    .forEach(member -> send(member, question));
+                    .forEach(member -> send(member, request));
         }
     }
 
@@ -264,10 +264,10 @@ public final class AntiEntropy implements Part {
         if (current == null) {
             return;
         }
-        if (answer instanceof Compared compared && current.asked(peer, compared.number())) {
+        if (answer instanceof Compared compared && current.awaits(peer, compared.number())) {
             current.take(compared);
             go(current);
-        } else if (answer instanceof Exchanged exchanged && current.asked(peer, exchanged.number())) {
+        } else if (answer instanceof Exchanged exchanged && current.awaits(peer, exchanged.number())) {
             if (copies.merge(exchanged.copies())) {
                 go(current);
             }

@@ -80,7 +80,7 @@ final class Comparison {
     }
 
     /** Whether a reply matches the last request. */
-    boolean asked(int by, long answered) {
+    boolean awaits(int by, long answered) {
         return by == peer && answered == number;
     }
 
@@ -109,10 +109,10 @@ final class Comparison {
 
     // The peer's side.
 
-    static Compared answer(Compare question, MerkleTree tree) {
+    static Compared answer(Compare request, MerkleTree tree) {
         SortedMap<Range, Long> parts = new TreeMap<>();
         SortedMap<Range, SortedMap<String, Long>> keys = new TreeMap<>();
-        question.digests().forEach((range, digest) -> {
+        request.digests().forEach((range, digest) -> {
             if (tree.digest(range) == digest) {
                 return;
             }
@@ -125,19 +125,19 @@ final class Comparison {
                 parts.put(part, tree.digest(part));
             }
         });
-        return new Compared(question.number(), parts, keys);
+        return new Compared(request.number(), parts, keys);
     }
 
     /** Builds the reply. The request's values must have been merged already. */
-    static Exchanged answer(Exchange question, Copies copies) {
+    static Exchanged answer(Exchange request, Copies copies) {
         SortedMap<String, Datum> more = new TreeMap<>();
-        question.wanted().forEach(key -> add(key, copies, more));
-        question.copies().forEach((key, given) -> {
+        request.wanted().forEach(key -> add(key, copies, more));
+        request.copies().forEach((key, given) -> {
             if (!given.equals(copies.held().get(key))) {
                 add(key, copies, more);
             }
         });
-        return new Exchanged(question.number(), more);
+        return new Exchanged(request.number(), more);
     }
 
     private static void add(String key, Copies copies, SortedMap<String, Datum> to) {

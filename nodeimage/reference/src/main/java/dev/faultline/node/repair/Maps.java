@@ -20,9 +20,9 @@ final class Maps {
     static <K, V> void write(
             ByteWriter to, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
         to.varint(map.size());
-        map.forEach((each, its) -> {
+        map.forEach((each, item) -> {
             key.accept(to, each);
-            value.accept(to, its);
+            value.accept(to, item);
         });
     }
 

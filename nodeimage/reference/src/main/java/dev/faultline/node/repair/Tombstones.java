@@ -40,7 +40,7 @@ final class Tombstones {
     private final Map<String, Stamp> fresh = new LinkedHashMap<>();
 
     private final Deque<Batch> inGrace = new ArrayDeque<>();
-    private @Nullable Batch asked;
+    private @Nullable Batch pending;
     private long lastNumber;
 
     /** A batch of tombstones, and the members that have confirmed it. */
@@ -75,14 +75,14 @@ final class Tombstones {
     void moved() {
         fresh.clear();
         inGrace.clear();
-        asked = null;
+        pending = null;
         copies.held().forEach(this::changed);
     }
 
     /** The request for the members that have not confirmed the current batch, or null if there is no batch. */
     @Nullable
-    Deleted question() {
-        if (asked == null) {
+    Deleted request() {
+        if (pending == null) {
             SortedMap<String, Stamp> own = new TreeMap<>();
             for (var next = fresh.entrySet().iterator(); next.hasNext() && own.size() < KEYS_AT_ONCE; ) {
                 var tombstone = next.next();
@@ -91,25 +91,25 @@ final class Tombstones {
                 }
                 next.remove();
             }
-            asked = own.isEmpty() ? null : new Batch(++lastNumber, own);
+            pending = own.isEmpty() ? null : new Batch(++lastNumber, own);
         }
-        return asked == null ? null : new Deleted(asked.number, asked.tombstones);
+        return pending == null ? null : new Deleted(pending.number, pending.tombstones);
     }
 
-    /** Whether a member has yet to answer {@link #question}. */
+    /** Whether a member has yet to answer {@link #request}. */
     boolean waitsFor(int member) {
-        return asked != null && !asked.known.contains(member);
+        return pending != null && !pending.known.contains(member);
     }
 
     void known(int member, long number, Set<Integer> members, long now) {
-        if (asked == null || asked.number != number) {
+        if (pending == null || pending.number != number) {
             return;
         }
-        asked.known.add(member);
-        if (asked.known.containsAll(members)) {
-            asked.knownAt = now;
-            inGrace.add(asked);
-            asked = null;
+        pending.known.add(member);
+        if (pending.known.containsAll(members)) {
+            pending.knownAt = now;
+            inGrace.add(pending);
+            pending = null;
         }
     }
 

@@ -19,7 +19,7 @@ final class CatchUp {
     /** For each source node, the key after which its next page starts. */
     private final Map<Integer, String> next = new TreeMap<>();
 
-    private final Set<Integer> heard = new TreeSet<>();
+    private final Set<Integer> responders = new TreeSet<>();
     private boolean all;
 
     CatchUp(CopyStore store, Holders.Wire wire, int self) {
@@ -31,7 +31,7 @@ final class CatchUp {
     /** Starts fetching. If {@code everything} is true, it includes the keys that this node already owned. */
     void begin(Set<Integer> from, boolean everything) {
         next.clear();
-        heard.clear();
+        responders.clear();
         all = everything;
         from.stream().filter(node -> node != self).forEach(node -> next.put(node, ""));
         ask();
@@ -57,7 +57,7 @@ final class CatchUp {
         }
         if (page.last()) {
             next.remove(peer);
-            heard.add(peer);
+            responders.add(peer);
         } else {
             next.put(peer, page.copies().lastKey());
             ask(peer, page.copies().lastKey());
@@ -66,8 +66,8 @@ final class CatchUp {
     }
 
     /** The sources that have sent all of their pages. */
-    Set<Integer> heard() {
-        return heard;
+    Set<Integer> responders() {
+        return responders;
     }
 
     /** Builds the next page for another node that is catching up. */

@@ -122,16 +122,16 @@ final class Coordinator {
         return options.quorum() == Quorum.SLOPPY || (writing && bugs.contains(Bug.SLOPPY_COUNTED_AS_STRICT));
     }
 
-    Poll look(Plan plan, Holders all, long deadline, Poll.Listener listener) {
+    Poll read(Plan plan, Holders all, long deadline, Poll.Listener listener) {
         boolean bound = options.sessions() == Sessions.BOUND;
-        Holders asked = bound ? all.first() : all;
-        int needed = plan.found(options, asked.owners().size());
+        Holders targets = bound ? all.first() : all;
+        int needed = plan.found(options, targets.owners().size());
         boolean sloppy = standInsCount(plan.writes()) && !bound;
         Poll.Terms terms = new Poll.Terms(needed, false, sloppy, sloppy, bugs.contains(Bug.ANSWERS_COUNTED));
         long id = ++lastId;
         return open(new Poll(
                 id,
-                asked,
+                targets,
                 terms,
                 deadline,
                 owner -> new CopyMessage.Ask(id, owner, plan.writes(), plan.key()),
@@ -177,10 +177,10 @@ final class Coordinator {
     }
 
     /** Whether a read must write its result to a write quorum, so that later reads cannot return an older value. */
-    boolean writesBack(Poll looked, Datum found) {
+    boolean writesBack(Poll read, Datum found) {
         return options.writeBack()
                 && options.sessions() == Sessions.FREE
-                && looked.holding(found) < options.write().of(looked.owners());
+                && read.holding(found) < options.write().of(read.owners());
     }
 
     /** Whether a write needs no further retries or hints. */

@@ -107,7 +107,7 @@ final class CopyStore {
     }
 
     /** Whether the disk has space. It makes a test write only if the last write failed. */
-    boolean hasRoom() {
+    boolean hasSpace() {
         return !full || keep(List.of(new ByteWriter().u8(TRY)));
     }
 

@@ -23,8 +23,8 @@ record Epoch(long number, SortedMap<Integer, Long> members, SortedSet<Integer> b
         before = Collections.unmodifiableSortedSet(new TreeSet<>(before));
     }
 
-    static Epoch first(SortedSet<Integer> founders) {
-        return NONE.next(founders);
+    static Epoch first(SortedSet<Integer> initialMembers) {
+        return NONE.next(initialMembers);
     }
 
     /** Returns the next epoch, with these members. */

@@ -53,7 +53,7 @@ final class Epochs {
     private final OwnEpoch own;
     final Succession succession;
     private final CatchUp catchUp;
-    private final MemberWishes wishes;
+    private final MemberWishes pending;
 
     /** The nodes known to be in this epoch, including this one. Those in {@code whole} have also caught up. */
     private final SortedSet<Integer> here = new TreeSet<>();
@@ -80,7 +80,7 @@ final class Epochs {
         this.own = new OwnEpoch(self, options.copies(), store, bugs);
         this.succession = new Succession(port, wire, this::decided);
         this.catchUp = new CatchUp(store, wire, self);
-        this.wishes = new MemberWishes(env, roster);
+        this.pending = new MemberWishes(env, roster);
     }
 
     /** An initial member starts serving without waiting to hear from other nodes. */
@@ -91,7 +91,7 @@ final class Epochs {
             arrive();
         }
         roster.listen(() -> {
-            if (wishes.news()) {
+            if (pending.changed()) {
                 change();
             }
         });
@@ -124,7 +124,7 @@ final class Epochs {
     }
 
     /** Processes a message's header, and returns whether the message is from the current epoch. */
-    boolean hear(int peer, long status) {
+    boolean onStatus(int peer, long status) {
         long number = status >>> 1;
         long current = own.epoch().number();
         if (number < current) {
@@ -139,8 +139,8 @@ final class Epochs {
     }
 
     private boolean note(int peer, boolean lacksNothing) {
-        boolean news = here.add(peer);
-        return (lacksNothing && whole.add(peer)) || news;
+        boolean isNew = here.add(peer);
+        return (lacksNothing && whole.add(peer)) || isNew;
     }
 
     void take(int peer, EpochMessage message) {
@@ -161,7 +161,7 @@ final class Epochs {
             }
         } else if (message instanceof EpochMessage.Page page) {
             if (!own.whole() && catchUp.take(peer, page)) {
-                lookWhetherCaughtUp();
+                checkCaughtUp();
             }
         } else {
             succession.take(peer, message);
@@ -192,21 +192,21 @@ final class Epochs {
         here.clear();
         whole.clear();
         note(self, own.whole());
-        wishes.begin();
+        pending.begin();
         greet(others());
         catchUp.end();
         if (!own.whole()) {
             catchUp.begin(own.epoch().before(), own.lacksAll());
-            lookWhetherCaughtUp();
+            checkCaughtUp();
         }
     }
 
-    private void lookWhetherCaughtUp() {
-        Set<Integer> heard = catchUp.heard();
+    private void checkCaughtUp() {
+        Set<Integer> responders = catchUp.responders();
         boolean enough = own.rings()
                 .everywhere((owners, before) -> !owners.contains(self)
                         || (!own.lacksAll() && before.contains(self))
-                        || Rings.meet(heard, before, options.write()));
+                        || Rings.meet(responders, before, options.write()));
         if (enough && port.keep(new ByteWriter().u8(OwnEpoch.CAUGHT_UP))) {
             catchUp.end();
             note(self, true);
@@ -249,7 +249,7 @@ final class Epochs {
     /** Proposes the next epoch if the gossiped membership differs and this epoch is ready to end. */
     private void change() {
         Epoch epoch = own.epoch();
-        SortedSet<Integer> next = epoch.has(self) ? wishes.next(epoch.nodes()) : null;
+        SortedSet<Integer> next = epoch.has(self) ? pending.next(epoch.nodes()) : null;
         if (next == null) {
             return;
         }
@@ -258,9 +258,9 @@ final class Epochs {
                         Rings.meet(whole, owners, options.write()) && Rings.meet(here, before, options.read()));
         // Additions wait for live members to catch up, because each joiner leaves some keys one readable replica short.
         // Removals do not wait.
-        boolean calm = epoch.nodes().stream().allMatch(node -> whole.contains(node) || !roster.up(node));
-        if (ready && (calm || next.size() < epoch.members().size())) {
-            wishes.proposed();
+        boolean stable = epoch.nodes().stream().allMatch(node -> whole.contains(node) || !roster.up(node));
+        if (ready && (stable || next.size() < epoch.members().size())) {
+            pending.proposed();
             succession.propose(next);
         }
     }

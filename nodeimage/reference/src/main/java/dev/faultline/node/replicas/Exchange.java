@@ -45,7 +45,7 @@ final class Exchange {
 
     void begin() {
         coordinator.later(this::again);
-        ask();
+        send();
     }
 
     /** Discards the replies so far and restarts the current phase, because ownership has changed. */
@@ -53,18 +53,18 @@ final class Exchange {
         coordinator.close(poll);
         poll = null;
         if (!answered) {
-            ask();
+            send();
         }
     }
 
     /** Resumes the operation if it waits for an epoch change. */
     void open() {
         if (poll == null && !answered) {
-            ask();
+            send();
         }
     }
 
-    private void ask() {
+    private void send() {
         Holders holders = coordinator.holders(plan.key());
         if (holders == null) {
             return;
@@ -75,17 +75,17 @@ final class Exchange {
         } else if (put != null) {
             put(put, holders);
         } else if (plan.looks()) {
-            look(holders);
+            read(holders);
         } else {
             write(null, holders);
         }
     }
 
-    private void look(Holders holders) {
-        ask(coordinator.look(plan, holders, deadline, new Poll.Listener() {
+    private void read(Holders holders) {
+        send(coordinator.read(plan, holders, deadline, new Poll.Listener() {
             @Override
-            public void enough(Poll looked) {
-                found(looked, holders);
+            public void enough(Poll read) {
+                found(read, holders);
             }
 
             @Override
@@ -95,24 +95,24 @@ final class Exchange {
         }));
     }
 
-    private void ask(Poll next) {
+    private void send(Poll next) {
         coordinator.close(poll);
         poll = next;
         next.ask();
     }
 
-    private void found(Poll looked, Holders holders) {
-        Datum merged = looked.merged();
+    private void found(Poll read, Holders holders) {
+        Datum merged = read.merged();
         if (plan.writes()) {
             write(merged, holders);
             return;
         }
         found = merged;
-        if (merged != null && coordinator.writesBack(looked, merged)) {
+        if (merged != null && coordinator.writesBack(read, merged)) {
             put(merged, holders);
         } else {
             succeed(merged);
-            looked.answers().forEach(this::repair);
+            read.answers().forEach(this::repair);
         }
     }
 
@@ -133,7 +133,7 @@ final class Exchange {
 
     private void put(Datum datum, Holders holders) {
         put = datum;
-        ask(coordinator.put(plan, datum, holders, deadline, enough -> succeed(datum)));
+        send(coordinator.put(plan, datum, holders, deadline, enough -> succeed(datum)));
     }
 
     private void succeed(@Nullable Datum datum) {

@@ -47,7 +47,7 @@ final class Holders {
         return owners;
     }
 
-    void tell(int node, Message message) {
+    void send(int node, Message message) {
         wire.tell(node, message);
     }
 

@@ -30,7 +30,7 @@ final class MemberWishes {
     }
 
     /** Whether the gossiped membership has changed since the last check. A change ends any wait. */
-    boolean news() {
+    boolean changed() {
         if (last.equals(roster.members())) {
             return false;
         }

@@ -100,7 +100,7 @@ final class OwnEpoch {
 
     private void enter(Epoch next) {
         boolean follows = next.number() == epoch.number() + 1;
-        boolean cameBack = next.members().getOrDefault(self, 0L) > epoch.number() + 1;
+        boolean rejoined = next.members().getOrDefault(self, 0L) > epoch.number() + 1;
         source = follows && whole();
         leftovers = next.number() > 1;
         if (!next.has(self) || next.number() == 1 || servesEarly) {
@@ -112,7 +112,7 @@ final class OwnEpoch {
         rings = new Rings(next, copies);
         if (next.number() > 1) {
             // Drop data from older epochs, which could bring back values that have since been deleted.
-            store.retain(key -> !cameBack && rings.ownersBefore(key).contains(self));
+            store.retain(key -> !rejoined && rings.ownersBefore(key).contains(self));
         }
     }
 

@@ -39,8 +39,8 @@ record Plan(
         return new Plan(key, true, false, null, answer);
     }
 
-    Plan at(@Nullable Level asked) {
-        return new Plan(key, looks, counts, write, answer, asked);
+    Plan at(@Nullable Level wanted) {
+        return new Plan(key, looks, counts, write, answer, wanted);
     }
 
     /** The number of replies that the read phase needs. */

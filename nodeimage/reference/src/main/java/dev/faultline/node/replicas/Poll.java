@@ -24,7 +24,7 @@ final class Poll {
 
     private final Holders holders;
     private final Terms terms;
-    private final IntFunction<Message> question;
+    private final IntFunction<Message> request;
     private final Listener listener;
 
     /** The counted reply of each owner, or of its fallback node. */
@@ -57,13 +57,13 @@ final class Poll {
         default void late(int owner, @Nullable Datum copy) {}
     }
 
-    /** The function {@code question} creates the request for each owner. */
-    Poll(long id, Holders holders, Terms terms, long deadline, IntFunction<Message> question, Listener listener) {
+    /** The function {@code request} creates the request for each owner. */
+    Poll(long id, Holders holders, Terms terms, long deadline, IntFunction<Message> request, Listener listener) {
         this.id = id;
         this.deadline = deadline;
         this.holders = holders;
         this.terms = terms;
-        this.question = question;
+        this.request = request;
         this.listener = listener;
     }
 
@@ -77,9 +77,9 @@ final class Poll {
             silent.removeAll(answers.keySet());
         }
         if (terms.standIns()) {
-            tellStandIns(holders.down(silent));
+            sendToFallbacks(holders.down(silent));
         }
-        holders.selfLast(silent).forEach(owner -> holders.tell(owner, question.apply(owner)));
+        holders.selfLast(silent).forEach(owner -> holders.send(owner, request.apply(owner)));
     }
 
     /** Leaves a hint for each owner that is still silent, though it may be up. */
@@ -87,14 +87,14 @@ final class Poll {
         List<Integer> silent = new ArrayList<>(holders.owners());
         silent.removeAll(answers.keySet());
         if (terms.standIns()) {
-            tellStandIns(silent);
+            sendToFallbacks(silent);
         }
     }
 
-    private void tellStandIns(List<Integer> missing) {
+    private void sendToFallbacks(List<Integer> missing) {
         List<Integer> wanted = new ArrayList<>(missing);
         wanted.removeAll(hinted);
-        holders.standIns(wanted).forEach((owner, other) -> holders.tell(other, question.apply(owner)));
+        holders.standIns(wanted).forEach((owner, other) -> holders.send(other, request.apply(owner)));
     }
 
     void take(int peer, CopyMessage.Reply reply) {

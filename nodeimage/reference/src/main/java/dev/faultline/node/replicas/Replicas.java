@@ -23,7 +23,7 @@ public final class Replicas implements Part, Service {
     private final CopyStore store;
     private final Epochs epochs;
     private final Coordinator coordinator;
-    private final Handback handback;
+    private final Handback handoff;
     private final Copies copies;
 
     /**
@@ -38,7 +38,7 @@ public final class Replicas implements Part, Service {
         this.self = port.env().self();
         this.options = options;
         this.store = new CopyStore(port, bugs);
-        this.epochs = new Epochs(port, options, roster, store, this::tell, caughtUp, new Moves(), bugs);
+        this.epochs = new Epochs(port, options, roster, store, this::send, caughtUp, new Moves(), bugs);
         Stamps stamps = new Stamps(port.env(), options.versions(), bugs);
         this.coordinator = new Coordinator(
                 port.env(),
@@ -46,10 +46,10 @@ public final class Replicas implements Part, Service {
                 requestNanos,
                 store,
                 epochs::holders,
-                this::tell,
+                this::send,
                 new Plans(self, options, stamps),
                 bugs);
-        this.handback = new Handback(port.env(), store, epochs::owners, roster, this::tell, bugs);
+        this.handoff = new Handback(port.env(), store, epochs::owners, roster, this::send, bugs);
         this.copies = new Mended(self, store, epochs, stamps);
     }
 
@@ -61,7 +61,7 @@ public final class Replicas implements Part, Service {
     private final class Moves implements Epochs.Listener {
         @Override
         public void moved() {
-            handback.moved();
+            handoff.moved();
             store.moved();
             coordinator.moved();
         }
@@ -76,7 +76,7 @@ public final class Replicas implements Part, Service {
     public void start() {
         store.start();
         epochs.start();
-        handback.start();
+        handoff.start();
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class Replicas implements Part, Service {
         epochs.succession.storesBallotsFirst = false;
     }
 
-    private void tell(int node, Message message) {
+    private void send(int node, Message message) {
         if (node == self) {
             take(node, message);
         } else {
@@ -110,24 +110,27 @@ public final class Replicas implements Part, Service {
         Message message = Message.decode(from);
         if (message instanceof EpochMessage.Follow follow) {
             epochs.follow(follow.epoch());
-        } else if (epochs.hear(peer, status)) {
+        } else if (epochs.onStatus(peer, status)) {
             take(peer, message);
         }
     }
 
     private void take(int peer, Message message) {
-        if (message instanceof CopyMessage.Ask ask) {
+        if (message instanceof CopyMessage.Ask request) {
             boolean hints = options.quorum() == ReplicaOptions.Quorum.SLOPPY;
-            boolean can = epochs.own().has(ask.key()) && (!ask.toWrite() || store.hasRoom());
-            tell(peer, new CopyMessage.Reply(ask.id(), ask.owner(), can, can ? store.find(ask.key(), hints) : null));
+            boolean can = epochs.own().has(request.key()) && (!request.toWrite() || store.hasSpace());
+            send(
+                    peer,
+                    new CopyMessage.Reply(
+                            request.id(), request.owner(), can, can ? store.find(request.key(), hints) : null));
         } else if (message instanceof CopyMessage.Put put) {
             boolean kept = store.put(put.owner(), put.copies());
             if (put.id() != 0) {
-                tell(peer, new CopyMessage.Reply(put.id(), put.owner(), kept, null));
+                send(peer, new CopyMessage.Reply(put.id(), put.owner(), kept, null));
             }
         } else if (message instanceof CopyMessage.Reply reply) {
             coordinator.take(peer, reply);
-            handback.take(peer, reply);
+            handoff.take(peer, reply);
         } else if (message instanceof EpochMessage about) {
             epochs.take(peer, about);
         }

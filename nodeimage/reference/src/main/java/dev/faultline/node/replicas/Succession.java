@@ -69,14 +69,14 @@ final class Succession {
         ballot = fresh;
         promises.clear();
         agreed.clear();
-        askAll(new EpochMessage.Prepare(ballot));
+        broadcast(new EpochMessage.Prepare(ballot));
     }
 
     /** Sends to this node last, because its reply is synchronous and may complete the majority. */
-    private void askAll(EpochMessage question) {
+    private void broadcast(EpochMessage request) {
         epoch.nodes().stream()
                 .sorted(Comparator.comparing(node -> node == self))
-                .forEach(node -> wire.tell(node, question));
+                .forEach(node -> wire.tell(node, request));
     }
 
     void take(int peer, EpochMessage message) {
@@ -114,7 +114,7 @@ final class Succession {
                 .filter(each -> each.accepted() != 0)
                 .max(Comparator.comparingLong(EpochMessage.Promise::accepted))
                 .ifPresent(last -> wanted = last.members());
-        askAll(new EpochMessage.Accept(ballot, wanted));
+        broadcast(new EpochMessage.Accept(ballot, wanted));
     }
 
     private int majority() {

@@ -72,16 +72,16 @@ final class Connections {
         if (place == null) {
             return;
         }
-        long told = network.arrivalNanos(place.node, 0);
-        if (told < 0) {
+        long arrival = network.arrivalNanos(place.node, 0);
+        if (arrival < 0) {
             close(client);
         } else {
             // A response that is in flight may still arrive first.
-            agenda.at(told, () -> tell(client));
+            agenda.at(arrival, () -> notifyBroken(client));
         }
     }
 
-    private void tell(long client) {
+    private void notifyBroken(long client) {
         Place place = find(client);
         Runnable broken = place == null ? null : place.broken;
         if (broken != null) {

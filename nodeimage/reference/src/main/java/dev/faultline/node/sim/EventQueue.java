@@ -104,24 +104,24 @@ public final class EventQueue implements Agenda {
         }
         int at = 0;
         for (int child = 1; child < last; child = at * CHILDREN + 1) {
-            int least = leastOf(child, Math.min(child + CHILDREN, last));
-            if (times[least] > time || (times[least] == time && orders[least] > turn)) {
+            int min = minOf(child, Math.min(child + CHILDREN, last));
+            if (times[min] > time || (times[min] == time && orders[min] > turn)) {
                 break;
             }
-            move(least, at);
-            at = least;
+            move(min, at);
+            at = min;
         }
         put(at, time, turn, task);
     }
 
-    private int leastOf(int from, int end) {
-        int least = from;
+    private int minOf(int from, int end) {
+        int min = from;
         for (int i = from + 1; i < end; i++) {
-            if (times[i] < times[least] || (times[i] == times[least] && orders[i] < orders[least])) {
-                least = i;
+            if (times[i] < times[min] || (times[i] == times[min] && orders[i] < orders[min])) {
+                min = i;
             }
         }
-        return least;
+        return min;
     }
 
     private void move(int from, int to) {

@@ -12,7 +12,7 @@ final class Host {
     final WorldOptions options;
     final SimulatedNetwork network;
     final Observers observers;
-    final Pace pace;
+    final Pace localTime;
     final SimulatedClock clock;
     final SimulatedDisk disk;
     final Rules rules;
@@ -46,9 +46,10 @@ final class Host {
         this.connections = connections;
         rules = network.rules;
         sockets = dice("sockets");
-        pace = new Pace(agenda);
-        clock = new SimulatedClock(pace, dice("clock"), options);
-        disk = new SimulatedDisk(pace, options, dice("disk's latency"), dice("disk's errors"), dice("disk's losses"));
+        localTime = new Pace(agenda);
+        clock = new SimulatedClock(localTime, dice("clock"), options);
+        disk = new SimulatedDisk(
+                localTime, options, dice("disk's latency"), dice("disk's errors"), dice("disk's losses"));
     }
 
     private Dice dice(String what) {

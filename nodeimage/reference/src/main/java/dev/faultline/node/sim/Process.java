@@ -40,7 +40,7 @@ final class Process implements Env {
     private boolean stalled;
     private long second;
     private long timers;
-    private NodeView told = NodeView.NO_ROLE;
+    private NodeView lastView = NodeView.NO_ROLE;
     private boolean ended;
     /** The exception that kills the process once the time of the failed call has elapsed. */
     private @Nullable Throwable failure;
@@ -181,27 +181,27 @@ final class Process implements Env {
     }
 
     private void perform(Work work) {
-        Pace pace = host.pace;
-        pace.reset();
+        Pace localTime = host.localTime;
+        localTime.reset();
         long cost = host.options.processingNanos();
         if (host.slowness > 1) {
-            pace.spend((long) (cost * host.slowness));
+            localTime.spend((long) (cost * host.slowness));
             cost = 0;
         }
         Throwable thrown = null;
         try {
             work.handle(program);
             if (host.rules.watchesPrograms) {
-                tellRole();
+                reportRole();
                 requireNoSpinning(work);
             }
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             thrown = e;
         }
-        busyUntil = pace.nanos() + cost;
-        stalled = pace.nanos() - pace.settled() >= STALL_NANOS;
-        boolean later = pace.ahead();
-        pace.reset();
+        busyUntil = localTime.nanos() + cost;
+        stalled = localTime.nanos() - localTime.settled() >= STALL_NANOS;
+        boolean later = localTime.ahead();
+        localTime.reset();
         if (thrown == null || ended) {
             return;
         }
@@ -223,12 +223,14 @@ final class Process implements Env {
         }
     }
 
-    private void tellRole() {
+    private void reportRole() {
         NodeView view = program.view();
-        if (view.role().equals(told.role()) && view.leader() == told.leader() && view.term() == told.term()) {
+        if (view.role().equals(lastView.role())
+                && view.leader() == lastView.leader()
+                && view.term() == lastView.term()) {
             return;
         }
-        told = view;
+        lastView = view;
         String term = "in term " + view.term();
         if (view.role().equalsIgnoreCase("leader")) {
             tell(new Event("leads", term, 0, view.term()));
@@ -240,8 +242,8 @@ final class Process implements Env {
     }
 
     /** Defers an effect to the current call's local time, and drops it if the process has exited by then. */
-    private void afterwards(Runnable effect) {
-        host.agenda.at(host.pace.nanos(), () -> {
+    private void defer(Runnable effect) {
+        host.agenda.at(host.localTime.nanos(), () -> {
             if (paused && !ended) {
                 held.add(effect);
             } else if (!ended) {
@@ -281,8 +283,8 @@ final class Process implements Env {
             throw new IllegalArgumentException("nodes are numbered from 1, so there is no node " + peer);
         }
         PeerSocket socket = sockets.get(peer);
-        if (host.pace.ahead()) {
-            afterwards(() -> host.network.sendToPeer(host.node, peer, message, socket));
+        if (host.localTime.ahead()) {
+            defer(() -> host.network.sendToPeer(host.node, peer, message, socket));
         } else {
             host.network.sendToPeer(host.node, peer, message, socket);
         }
@@ -290,8 +292,8 @@ final class Process implements Env {
 
     @Override
     public void answer(long client, byte[] frame) {
-        if (host.pace.ahead()) {
-            afterwards(() -> host.network.send(host.node, 0, frame, client));
+        if (host.localTime.ahead()) {
+            defer(() -> host.network.send(host.node, 0, frame, client));
         } else {
             host.network.send(host.node, 0, frame, client);
         }
@@ -314,8 +316,8 @@ final class Process implements Env {
 
     @Override
     public void check(Check check) {
-        if (host.pace.ahead()) {
-            afterwards(() -> host.observers.checked(host.agenda.nanos(), host.node, check));
+        if (host.localTime.ahead()) {
+            defer(() -> host.observers.checked(host.agenda.nanos(), host.node, check));
         } else {
             host.observers.checked(host.agenda.nanos(), host.node, check);
         }
@@ -323,8 +325,8 @@ final class Process implements Env {
 
     @Override
     public void tell(Event event) {
-        if (host.pace.ahead()) {
-            afterwards(() -> host.observers.told(host.agenda.nanos(), host.node, event));
+        if (host.localTime.ahead()) {
+            defer(() -> host.observers.told(host.agenda.nanos(), host.node, event));
         } else {
             host.observers.told(host.agenda.nanos(), host.node, event);
         }

@@ -24,7 +24,7 @@ public final class SimulatedClock {
         FREEZE
     }
 
-    private final Pace pace;
+    private final Pace localTime;
     private final long epoch;
     private final long ownOffset;
     private final double ownDrift;
@@ -40,8 +40,8 @@ public final class SimulatedClock {
     private double faultDrift;
     private long period;
 
-    SimulatedClock(Pace pace, Dice dice, WorldOptions options) {
-        this.pace = pace;
+    SimulatedClock(Pace localTime, Dice dice, WorldOptions options) {
+        this.localTime = localTime;
         epoch = options.epochNanos();
         ownOffset = (long) (options.skewNanosMax() * (2 * dice.nextDouble() - 1));
         ownDrift = options.wallDriftMax() * (2 * dice.nextDouble() - 1);
@@ -50,17 +50,17 @@ public final class SimulatedClock {
 
     /** The wall clock as the process sees it, in nanoseconds since 1970. */
     public long wallNanos() {
-        return wall(pace.nanos());
+        return wall(localTime.nanos());
     }
 
     /** The monotonic clock as the process sees it. */
     public long monotonicNanos() {
-        return monotonic(pace.nanos());
+        return monotonic(localTime.nanos());
     }
 
     /** By how much the wall clock is ahead of the true time, as measured now. */
     public long skewNanos() {
-        return wallNanos() - epoch - pace.nanos();
+        return wallNanos() - epoch - localTime.nanos();
     }
 
     /** The relative error of the monotonic clock's rate. */
@@ -95,7 +95,7 @@ public final class SimulatedClock {
 
     /** Makes the wall clock stand still. */
     public void freeze() {
-        long shown = wall(pace.settled());
+        long shown = wall(localTime.settled());
         begin(Fault.FREEZE);
         amount = shown;
     }
@@ -108,7 +108,7 @@ public final class SimulatedClock {
     /** Changes the monotonic clock's rate: a fraction from {@code -RATE_ERROR_MAX} to {@code RATE_ERROR_MAX}. */
     public void rate(double error) {
         WorldOptions.fraction("error's size", Math.abs(error), RATE_ERROR_MAX);
-        long now = pace.settled();
+        long now = localTime.settled();
         monotonicSince = monotonic(now);
         rateSince = now;
         rateError = error;
@@ -127,7 +127,7 @@ public final class SimulatedClock {
 
     private void begin(Fault next) {
         fault = next;
-        faultSince = pace.settled();
+        faultSince = localTime.settled();
     }
 
     private long wall(long nanos) {

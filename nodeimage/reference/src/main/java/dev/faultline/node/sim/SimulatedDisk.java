@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class SimulatedDisk implements Storage {
-    private final Pace pace;
+    private final Pace localTime;
     private final WorldOptions options;
     private final Dice latency;
     private final Dice failing;
@@ -28,7 +28,7 @@ public final class SimulatedDisk implements Storage {
     private BiConsumer<String, String> beforeCall = (call, file) -> {};
 
     /** A lower bound on the free bytes. File sizes are summed only when a write exceeds it. */
-    private long room = -1;
+    private long space = -1;
 
     private long syncEnds;
     private long syncs;
@@ -40,8 +40,8 @@ public final class SimulatedDisk implements Storage {
     private long writeErrors;
     private long syncErrors;
 
-    SimulatedDisk(Pace pace, WorldOptions options, Dice latency, Dice failing, Dice losing) {
-        this.pace = pace;
+    SimulatedDisk(Pace localTime, WorldOptions options, Dice latency, Dice failing, Dice losing) {
+        this.localTime = localTime;
         this.options = options;
         this.latency = latency;
         this.failing = failing;
@@ -78,10 +78,10 @@ public final class SimulatedDisk implements Storage {
 
     @Override
     public void append(String file, byte[] bytes) {
-        if (bytes.length > room) {
-            room = faults.capacity - used();
+        if (bytes.length > space) {
+            space = faults.capacity - used();
         }
-        if (bytes.length > room) {
+        if (bytes.length > space) {
             refusals++;
             throw new StorageException("no space left on the device to write " + file, true);
         }
@@ -94,8 +94,8 @@ public final class SimulatedDisk implements Storage {
             beforeCall.accept(found.size() == 0 ? "first-write" : "write", file);
         }
         long now = settle();
-        room -= bytes.length;
-        found.unsynced.settle(pace.settled());
+        space -= bytes.length;
+        found.unsynced.settle(localTime.settled());
         if (failing.happens(faults.writeErrors)) {
             writeErrors++;
             found.append(now, bytes, failing.nextInt(bytes.length + 1));
@@ -153,11 +153,11 @@ public final class SimulatedDisk implements Storage {
 
     private boolean sync(ChangeLog log) {
         long began = settle();
-        log.settle(pace.settled());
+        log.settle(localTime.settled());
         long takes = (long) ((options.syncNanosBase() + latency.tail(options.syncNanosTail())) * faults.factor)
                 + faults.extraNanos;
-        pace.spend(takes);
-        syncEnds = pace.nanos();
+        localTime.spend(takes);
+        syncEnds = localTime.nanos();
         syncNanos += takes;
         if (failing.happens(faults.syncErrors)) {
             syncErrors++;
@@ -167,8 +167,8 @@ public final class SimulatedDisk implements Storage {
         if (faults.lies) {
             lies++;
         } else {
-            log.sync(began, pace.nanos());
-            log.settle(pace.settled());
+            log.sync(began, localTime.nanos());
+            log.settle(localTime.settled());
         }
         return true;
     }
@@ -186,8 +186,8 @@ public final class SimulatedDisk implements Storage {
      * @return when the process reached the call, which lies in the future if it has waited for a sync before
      */
     public long hold(long nanos) {
-        long reached = pace.nanos();
-        pace.spend(nanos);
+        long reached = localTime.nanos();
+        localTime.spend(nanos);
         return reached;
     }
 
@@ -201,7 +201,7 @@ public final class SimulatedDisk implements Storage {
 
     /** Whether a power failure now could lose a change to a file or to the directory. */
     public boolean hasUnsynced() {
-        long now = pace.settled();
+        long now = localTime.settled();
         return directory.unsynced.hasUnsynced(now)
                 || directory.files.values().stream().anyMatch(file -> file.unsynced.hasUnsynced(now));
     }
@@ -209,7 +209,7 @@ public final class SimulatedDisk implements Storage {
     /** Limits the total size of all files. Appends beyond the limit fail as on a full disk. */
     public void capacity(long bytes) {
         faults.capacity = bytes;
-        room = -1;
+        space = -1;
     }
 
     /** Sets the probability of an I/O error for reads, writes (including directory changes) and syncs. */
@@ -251,7 +251,7 @@ public final class SimulatedDisk implements Storage {
     /** Removes all active faults. Unsynced data stays volatile until the next sync. */
     public void heal() {
         faults = new DiskFaults(options.diskBytes());
-        room = -1;
+        space = -1;
     }
 
     /** Flips a random bit in a file's durable data. It returns empty if there is no such data. */
@@ -270,7 +270,7 @@ public final class SimulatedDisk implements Storage {
         if (found == null) {
             return false;
         }
-        found.unsynced.settle(pace.settled());
+        found.unsynced.settle(localTime.settled());
         return found.durable() > 0;
     }
 
@@ -292,7 +292,7 @@ public final class SimulatedDisk implements Storage {
 
     /** Whether a file sync is in progress, so that a power failure now could lose its data. */
     public boolean syncing() {
-        long now = pace.settled();
+        long now = localTime.settled();
         return now < syncEnds && directory.files.values().stream().anyMatch(file -> file.unsynced.awaitsSync(now));
     }
 
@@ -337,7 +337,7 @@ public final class SimulatedDisk implements Storage {
         exit();
         List<String> names = directory.crash(loss, losing);
         List<CrashReport.FileLoss> files = new ArrayList<>();
-        long now = pace.settled();
+        long now = localTime.settled();
         for (String name : directory.names()) {
             SimulatedFile file = existing(name);
             // exit() has not visited a file whose deletion was just undone.
@@ -353,8 +353,8 @@ public final class SimulatedDisk implements Storage {
     /** Handles a process exit without a power failure, by undoing only the changes dated after the exit. */
     void exit() {
         // Undoing a change may restore deleted data.
-        room = -1;
-        long now = pace.settled();
+        space = -1;
+        long now = localTime.settled();
         directory.unsynced.settle(now);
         directory.unsynced.withdraw(now);
         for (SimulatedFile file : directory.files.values()) {
@@ -365,11 +365,11 @@ public final class SimulatedDisk implements Storage {
 
     /** Drops the undo records of durable directory changes, and returns the caller's local time. */
     private long settle() {
-        long now = pace.settled();
+        long now = localTime.settled();
         if (!directory.unsynced.isEmpty()) {
             directory.unsynced.settle(now);
         }
-        return pace.nanos();
+        return localTime.nanos();
     }
 
     private SimulatedFile existing(String file) {

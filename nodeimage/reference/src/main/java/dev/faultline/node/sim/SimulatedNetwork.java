@@ -144,16 +144,16 @@ public final class SimulatedNetwork {
     }
 
     /** Like {@link #probe(int, int, Consumer)}, with a packet of the given size. */
-    public void probe(int from, int to, int bytes, Consumer<ProbeResult> told) {
-        transmit(from, to, new byte[bytes], 0, told);
+    public void probe(int from, int to, int bytes, Consumer<ProbeResult> callback) {
+        transmit(from, to, new byte[bytes], 0, callback);
     }
 
     /**
      * Sends a packet that no process receives, on its own connection, and reports its arrival or loss. Probes measure
      * injected faults, so baseline loss, duplication and ordering ({@link WorldOptions}) do not apply to them.
      */
-    public void probe(int from, int to, Consumer<ProbeResult> told) {
-        transmit(from, to, NOTHING, 0, told);
+    public void probe(int from, int to, Consumer<ProbeResult> callback) {
+        transmit(from, to, NOTHING, 0, callback);
     }
 
     /** The process on this node has ended, and with it its connections. */

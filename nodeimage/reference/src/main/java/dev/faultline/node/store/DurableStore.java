@@ -52,11 +52,11 @@ public final class DurableStore implements RaftStore {
      *
      * @param segmentBytes the size at which the log rolls over; see {@link #SEGMENT_BYTES}
      * @param bugs the seeded bugs, of which {@link Bug#TORN_TAIL_ACCEPTED} and {@link Bug#CORRUPTION_ACCEPTED} apply
-     * @param tell receives {@code torn-tail} if a torn tail is truncated, and {@code log-restarted} if the log is
+     * @param events receives {@code torn-tail} if a torn tail is truncated, and {@code log-restarted} if the log is
      *     discarded to complete an interrupted snapshot installation
      * @throws CorruptStorageException for damage that no crash explains
      */
-    public static DurableStore open(Storage storage, long segmentBytes, Set<Bug> bugs, Consumer<Env.Event> tell) {
+    public static DurableStore open(Storage storage, long segmentBytes, Set<Bug> bugs, Consumer<Env.Event> events) {
         boolean checked = !bugs.contains(Bug.CORRUPTION_ACCEPTED);
         AtomicFile.clean(storage);
         storage.syncDirectory();
@@ -70,10 +70,10 @@ public final class DurableStore implements RaftStore {
         StateFile.Content content = StateFile.read(storage, checked);
         SnapshotFile snapshot = hasSnapshot ? SnapshotFile.read(storage, checked) : null;
         Mark synced = content.mark().compareTo(marks.latest()) > 0 ? content.mark() : marks.latest();
-        RecoveredLog found = new LogRecovery(storage, synced, bugs, tell).recover(segments);
+        RecoveredLog found = new LogRecovery(storage, synced, bugs, events).recover(segments);
         SegmentLog log = new SegmentLog(storage, marks, segmentBytes, found);
         DurableStore store = new DurableStore(storage, log, found.entries(), content.state(), snapshot);
-        store.settle(tell);
+        store.settle(events);
         return store;
     }
 
@@ -84,7 +84,7 @@ public final class DurableStore implements RaftStore {
     }
 
     /** Reconciles the log with the snapshot, and makes the recovered state durable. */
-    private void settle(Consumer<Env.Event> tell) {
+    private void settle(Consumer<Env.Event> events) {
         long covered = snapshot == null ? 0 : snapshot.info().index();
         if (entries.base() > covered) {
             throw new CorruptStorageException("log entry " + (covered + 1) + " is missing: the log begins at "
@@ -97,7 +97,7 @@ public final class DurableStore implements RaftStore {
         if (snapshot != null && !matches(snapshot.info())) {
             // The crash came between saveSnapshot and restartAfterSnapshot.
             restartAfterSnapshot();
-            tell.accept(new Env.Event("log-restarted", "the log begins anew after the snapshot at " + covered, 0, 0));
+            events.accept(new Env.Event("log-restarted", "the log begins anew after the snapshot at " + covered, 0, 0));
         }
     }
 

@@ -21,7 +21,7 @@ final class Failures {
     }
 
     /** Runs an optional step, and ignores a full disk. */
-    static void ifRoom(Runnable step) {
+    static void ifSpace(Runnable step) {
         try {
             step.run();
         } catch (StorageException e) {

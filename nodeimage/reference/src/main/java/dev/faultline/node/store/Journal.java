@@ -51,8 +51,9 @@ public final class Journal {
      * @param changesMax the number of changes between snapshots
      * @throws CorruptStorageException for damage that no crash explains
      */
-    public static Journal open(Storage storage, State state, int changesMax, Set<Bug> bugs, Consumer<Env.Event> tell) {
-        DurableStore store = DurableStore.open(storage, DurableStore.SEGMENT_BYTES, bugs, tell);
+    public static Journal open(
+            Storage storage, State state, int changesMax, Set<Bug> bugs, Consumer<Env.Event> events) {
+        DurableStore store = DurableStore.open(storage, DurableStore.SEGMENT_BYTES, bugs, events);
         long covered = store.snapshot().map(SnapshotInfo::index).orElse(0L);
         if (covered > 0) {
             state.restore(store.snapshotChunk(0, Math.toIntExact(store.snapshotBytes())));
@@ -78,14 +79,14 @@ public final class Journal {
         for (byte[] change : changes) {
             entries.add(new Entry(first + entries.size(), TERM, Entry.Kind.COMMAND, change));
         }
-        if (!hadRoom(() -> store.append(entries))) {
+        if (!hadSpace(() -> store.append(entries))) {
             return false;
         }
         store.sync();
         changes.forEach(state::apply);
         if (store.lastIndex() - covered >= changesMax) {
             // On a full disk the log goes on growing until there is room for a snapshot.
-            hadRoom(this::compact);
+            hadSpace(this::compact);
         }
         return true;
     }
@@ -96,7 +97,7 @@ public final class Journal {
         store.compactTo(covered);
     }
 
-    private static boolean hadRoom(Runnable step) {
+    private static boolean hadSpace(Runnable step) {
         try {
             step.run();
             return true;

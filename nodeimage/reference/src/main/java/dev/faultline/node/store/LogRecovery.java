@@ -16,15 +16,15 @@ final class LogRecovery {
     private final Storage storage;
     private final Mark synced;
     private final Set<Bug> bugs;
-    private final Consumer<Env.Event> tell;
+    private final Consumer<Env.Event> events;
     private final EntryList entries = new EntryList();
     private @Nullable LogRecord latest;
 
-    LogRecovery(Storage storage, Mark synced, Set<Bug> bugs, Consumer<Env.Event> tell) {
+    LogRecovery(Storage storage, Mark synced, Set<Bug> bugs, Consumer<Env.Event> events) {
         this.storage = storage;
         this.synced = synced;
         this.bugs = bugs;
-        this.tell = tell;
+        this.events = events;
     }
 
     RecoveredLog recover(List<Segment> segments) {
@@ -62,16 +62,16 @@ final class LogRecovery {
                         file + " at " + at + ": a record is damaged, and newer segments are there");
             }
             Damage.requireCrash(segment, bytes, at, known);
-            tellTorn(file, at, bytes.limit());
+            reportTorn(file, at, bytes.limit());
         }
         if (last && (at > known || at < bytes.limit())) {
             writeAgain(segment, bytes, at);
         }
     }
 
-    private void tellTorn(String file, int at, int size) {
+    private void reportTorn(String file, int at, int size) {
         String detail = file + " at " + at + ": " + (size - at) + " bytes that were not synced are cut off";
-        tell.accept(new Env.Event("torn-tail", detail, 0, 0));
+        events.accept(new Env.Event("torn-tail", detail, 0, 0));
     }
 
     /**

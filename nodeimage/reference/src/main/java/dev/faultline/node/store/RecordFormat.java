@@ -14,7 +14,7 @@ final class RecordFormat {
     private static final int PREVIOUS_AT = 8;
     private static final int BODY_AT = 12;
     private static final int DATA_AT = 29;
-    private static final int BODY_LEAST = DATA_AT - BODY_AT;
+    private static final int BODY_MIN = DATA_AT - BODY_AT;
     private static final LogRecord.Type[] TYPES = LogRecord.Type.values();
 
     /** The segment number as eight bytes. */
@@ -35,7 +35,7 @@ final class RecordFormat {
     /** Writes a record and returns its checksum. */
     int put(ByteBuffer to, int previous, LogRecord.Type type, long index, long term, byte[] data) {
         int at = to.position();
-        to.putInt(BODY_LEAST + data.length).putInt(0).putInt(previous);
+        to.putInt(BODY_MIN + data.length).putInt(0).putInt(previous);
         to.put((byte) type.ordinal()).putLong(index).putLong(term).put(data);
         int checksum = checksum(to, at, to.position() - at);
         to.putInt(at + CHECKSUM_AT, checksum);
@@ -46,7 +46,7 @@ final class RecordFormat {
     @Nullable
     LogRecord read(ByteBuffer bytes, int at) {
         int left = bytes.limit() - at;
-        if (left < DATA_AT || lengthAt(bytes, at) < BODY_LEAST || lengthAt(bytes, at) > left - BODY_AT) {
+        if (left < DATA_AT || lengthAt(bytes, at) < BODY_MIN || lengthAt(bytes, at) > left - BODY_AT) {
             return null;
         }
         int length = BODY_AT + lengthAt(bytes, at);
@@ -64,7 +64,7 @@ final class RecordFormat {
     @Nullable
     LogRecord guess(ByteBuffer bytes, int at, int lengthMax) {
         int left = bytes.limit() - at;
-        if (left < DATA_AT || lengthAt(bytes, at) < BODY_LEAST || lengthAt(bytes, at) > lengthMax) {
+        if (left < DATA_AT || lengthAt(bytes, at) < BODY_MIN || lengthAt(bytes, at) > lengthMax) {
             return null;
         }
         int type = bytes.get(at + BODY_AT);
@@ -81,7 +81,7 @@ final class RecordFormat {
             return Long.MAX_VALUE;
         }
         int length = lengthAt(bytes, at);
-        return length < BODY_LEAST ? -1 : (long) at + BODY_AT + length;
+        return length < BODY_MIN ? -1 : (long) at + BODY_AT + length;
     }
 
     private static LogRecord record(ByteBuffer bytes, int at, int length, byte[] data) {

@@ -20,11 +20,11 @@ final class Sealed {
      * Reads a file's content.
      *
      * @param checked whether to verify the checksum
-     * @throws CorruptStorageException if the checksum is wrong, or the content is shorter than {@code least} bytes
+     * @throws CorruptStorageException if the checksum is wrong, or the content is shorter than {@code min} bytes
      */
-    static ByteBuffer open(Storage storage, String file, int least, boolean checked) {
+    static ByteBuffer open(Storage storage, String file, int min, boolean checked) {
         ByteBuffer bytes = ByteBuffer.wrap(storage.read(file, 0, Math.toIntExact(storage.size(file))));
-        if (bytes.remaining() < Integer.BYTES + least) {
+        if (bytes.remaining() < Integer.BYTES + min) {
             throw new CorruptStorageException(file + " at 0: ends after " + bytes.remaining() + " bytes");
         }
         int expected = bytes.getInt();

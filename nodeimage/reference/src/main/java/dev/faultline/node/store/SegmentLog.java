@@ -41,7 +41,7 @@ final class SegmentLog {
     void adopt(long last, long lastTerm) {
         sync(last, lastTerm);
         if (!marks.latest().equals(mark())) {
-            Failures.ifRoom(() -> marks.rewrite(mark()));
+            Failures.ifSpace(() -> marks.rewrite(mark()));
         }
     }
 
@@ -88,7 +88,7 @@ final class SegmentLog {
         if (!unsynced) {
             return;
         }
-        Failures.ifRoom(() -> put(LogRecord.Type.SEAL, last, lastTerm));
+        Failures.ifSpace(() -> put(LogRecord.Type.SEAL, last, lastTerm));
         Failures.asFailed(() -> storage.sync(active().name()));
         unsynced = false;
         note();
@@ -128,7 +128,7 @@ final class SegmentLog {
     }
 
     private void note() {
-        Failures.ifRoom(() -> marks.note(mark()));
+        Failures.ifSpace(() -> marks.note(mark()));
     }
 
     private void put(LogRecord.Type type, long index, long term) {

@@ -8,12 +8,12 @@ import java.nio.ByteBuffer;
 /** The latest snapshot. It also stays in memory, so that followers get bytes that have already been verified. */
 record SnapshotFile(SnapshotInfo info, byte[] state) {
     static final String NAME = "snapshot";
-    private static final int LEAST = 2 * Integer.BYTES + 2 * Long.BYTES;
+    private static final int BYTES_MIN = 2 * Integer.BYTES + 2 * Long.BYTES;
     private static final int VERSION = 1;
 
     void write(Storage storage) {
         byte[] configuration = info.configuration();
-        ByteBuffer content = ByteBuffer.allocate(LEAST + configuration.length + state.length)
+        ByteBuffer content = ByteBuffer.allocate(BYTES_MIN + configuration.length + state.length)
                 .putInt(VERSION)
                 .putLong(info.index())
                 .putLong(info.term())
@@ -25,7 +25,7 @@ record SnapshotFile(SnapshotInfo info, byte[] state) {
     }
 
     static SnapshotFile read(Storage storage, boolean checked) {
-        ByteBuffer content = Sealed.open(storage, NAME, LEAST, checked);
+        ByteBuffer content = Sealed.open(storage, NAME, BYTES_MIN, checked);
         Versions.require(NAME, VERSION, content.getInt());
         long index = content.getLong();
         long term = content.getLong();

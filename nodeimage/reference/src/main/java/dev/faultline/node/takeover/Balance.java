@@ -46,9 +46,9 @@ public enum Balance {
                 case ROUND_ROBIN -> next(up);
                 case HASH -> greatest(up, node -> mix(mix(task) + node));
                 case LEAST_LOADED -> {
-                    long least = up.stream().mapToLong(load).min().orElseThrow();
+                    long min = up.stream().mapToLong(load).min().orElseThrow();
                     yield any(up.stream()
-                            .filter(node -> load.applyAsLong(node) == least)
+                            .filter(node -> load.applyAsLong(node) == min)
                             .toList());
                 }
             };

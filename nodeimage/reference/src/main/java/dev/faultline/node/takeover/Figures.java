@@ -8,13 +8,13 @@ final class Figures {
 
     private long number;
     private long sumNanos;
-    private long mostNanos;
+    private long nanosMax;
 
     /** Records a reassignment {@code nanos} after the previous assignee was found to be down. */
     void takenOver(long nanos) {
         number++;
         sumNanos += nanos;
-        mostNanos = Math.max(mostNanos, nanos);
+        nanosMax = Math.max(nanosMax, nanos);
     }
 
     List<String> lines(int open) {
@@ -22,6 +22,6 @@ final class Figures {
                 "open-tasks=" + open,
                 "taken-over=" + number,
                 "takeover-millis-mean=" + (number == 0 ? 0 : sumNanos / number / MILLI),
-                "takeover-millis-max=" + mostNanos / MILLI);
+                "takeover-millis-max=" + nanosMax / MILLI);
     }
 }

@@ -52,7 +52,7 @@ public final class Takeover implements Part, Service {
     private final TreeMap<Long, Open> open = new TreeMap<>();
 
     private final TreeMap<Integer, Long> downSince = new TreeMap<>();
-    private long askedNanos;
+    private long sentNanos;
     private boolean ticking;
 
     /** An open task. */
@@ -89,10 +89,10 @@ public final class Takeover implements Part, Service {
     public void start() {
         registers.watch(KEYS, (key, value) -> {
             if (value.length > 0) {
-                hear(Long.parseLong(key.substring(KEYS.length())), Assignment.of(value));
+                onAssignment(Long.parseLong(key.substring(KEYS.length())), Assignment.of(value));
             }
         });
-        roster.listen(() -> env.after(0, this::look));
+        roster.listen(() -> env.after(0, this::poll));
     }
 
     /** This node's status as {@code name=value} lines. */
@@ -167,7 +167,7 @@ public final class Takeover implements Part, Service {
     }
 
     /** Handles a hint that may be stale or never chosen, so it is used only if it advances the known state. */
-    private void hear(long id, Assignment assignment) {
+    private void onAssignment(long id, Assignment assignment) {
         Open task = open.get(id);
         if (task == null || assignment.done() || assignment.attempt() > task.assignment.attempt()) {
             know(id, assignment);
@@ -231,7 +231,7 @@ public final class Takeover implements Part, Service {
             ticking = true;
             env.after(TICK_NANOS, () -> {
                 ticking = false;
-                look();
+                poll();
                 if (!open.isEmpty()) {
                     tickSoon();
                 }
@@ -240,7 +240,7 @@ public final class Takeover implements Part, Service {
     }
 
     /** Starts this node's open tasks, and reassigns those of nodes that are down. */
-    private void look() {
+    private void poll() {
         long now = env.monotonicNanos();
         SortedSet<Integer> up = up();
         downSince.keySet().removeAll(up);
@@ -257,8 +257,8 @@ public final class Takeover implements Part, Service {
                 takeOver(each.getKey(), task);
             }
         }
-        if (stale && now - askedNanos > STALE_NANOS) {
-            askedNanos = now;
+        if (stale && now - sentNanos > STALE_NANOS) {
+            sentNanos = now;
             refresh();
         }
     }
@@ -321,7 +321,7 @@ public final class Takeover implements Part, Service {
     @Override
     public void receive(int peer, ByteReader message) {
         long id = message.varint();
-        hear(id, Assignment.of(message.bytes()));
+        onAssignment(id, Assignment.of(message.bytes()));
     }
 
     @Override

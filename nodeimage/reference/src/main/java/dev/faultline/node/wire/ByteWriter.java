@@ -24,7 +24,7 @@ public final class ByteWriter {
 
     /** One byte: the low eight bits. */
     public ByteWriter u8(int value) {
-        room(1);
+        reserve(1);
         bytes[length++] = (byte) value;
         return this;
     }
@@ -35,7 +35,7 @@ public final class ByteWriter {
 
     /** Writes an unsigned LEB128 varint: seven bits per byte, low bits first. */
     public ByteWriter varint(long value) {
-        room(10);
+        reserve(10);
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             bytes[length++] = (byte) (rest | 0x80);
@@ -57,7 +57,7 @@ public final class ByteWriter {
 
     /** Writes eight bytes in big-endian order. */
     public ByteWriter fixed64(long value) {
-        room(8);
+        reserve(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
             bytes[length++] = (byte) (value >>> shift);
         }
@@ -81,7 +81,7 @@ public final class ByteWriter {
 
     /** Writes the bytes without a length prefix. */
     public ByteWriter raw(byte[] more) {
-        room(more.length);
+        reserve(more.length);
         System.arraycopy(more, 0, bytes, length, more.length);
         length += more.length;
         return this;
@@ -89,7 +89,7 @@ public final class ByteWriter {
 
     /** Writes another writer's contents without a length prefix. */
     public ByteWriter raw(ByteWriter more) {
-        room(more.length);
+        reserve(more.length);
         System.arraycopy(more.bytes, 0, bytes, length, more.length);
         length += more.length;
         return this;
@@ -104,7 +104,7 @@ public final class ByteWriter {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
-    private void room(int more) {
+    private void reserve(int more) {
         if (bytes.length - length < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, Math.addExact(length, more)));
         }

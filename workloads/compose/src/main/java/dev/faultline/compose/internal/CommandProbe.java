@@ -105,8 +105,8 @@ public record CommandProbe(
      * those before the load, with one more if there were rows then.
      */
     private static String printed(String output, String first) {
-        long usual = first.lines().filter(String::isBlank).count() + (first.isBlank() ? 0 : 1);
-        return output.isBlank() && output.lines().count() <= usual ? "" : output;
+        long baseline = first.lines().filter(String::isBlank).count() + (first.isBlank() ? 0 : 1);
+        return output.isBlank() && output.lines().count() <= baseline ? "" : output;
     }
 
     /** Pipelines and {@code psql -f} exit with code 0 after an error, which must not pass for an empty result. */

@@ -16,18 +16,18 @@ public record Dependency(Setting at, String service, String condition) {
     public static final String HEALTHY = "service_healthy";
     public static final String COMPLETED = "service_completed_successfully";
 
-    /** @param there the enabled services; an optional dependency may be missing from them */
-    static List<Dependency> of(Setting service, Set<String> there) {
+    /** @param present the enabled services; an optional dependency may be missing from them */
+    static List<Dependency> of(Setting service, Set<String> present) {
         Stream<Dependency> links = service.get("links").map(Setting::items).orElse(List.of()).stream()
                 .map(link -> new Dependency(link, link.text().replaceFirst(":.*", ""), STARTED));
-        return Stream.concat(declared(service, there).stream(), links).toList();
+        return Stream.concat(declared(service, present).stream(), links).toList();
     }
 
-    private static List<Dependency> declared(Setting service, Set<String> there) {
+    private static List<Dependency> declared(Setting service, Set<String> present) {
         return service.get("depends_on")
                 .map(all -> all.hasEntries()
                         ? all.entries().stream()
-                                .filter(entry -> there.contains(entry.name()) || isRequired(entry))
+                                .filter(entry -> present.contains(entry.name()) || isRequired(entry))
                                 .map(Dependency::ofEntry)
                                 .toList()
                         : all.items().stream()

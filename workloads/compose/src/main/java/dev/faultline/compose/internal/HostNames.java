@@ -79,7 +79,7 @@ public final class HostNames {
         network.refuse(
                 List.of("ipv6_address", "mac_address", "link_local_ips"),
                 "only ipv4_address can be fixed, so remove this setting");
-        network.refuse(List.of("interface_name", "driver_opts"), ServiceKeys.STRANGE);
+        network.refuse(List.of("interface_name", "driver_opts"), ServiceKeys.REMOVE_HINT);
         network.allow(List.of("aliases", "ipv4_address", "priority", "gw_priority"));
         return network.get("aliases", Setting::texts).orElse(List.of());
     }

@@ -90,7 +90,7 @@ public final class Program {
 
     private static RestartPolicy restartOfDeploy(Setting policy) {
         policy.allow(List.of("condition", "delay", "max_attempts", "window"));
-        int attempts = policy.get("max_attempts", most -> (int) most.number(0, Integer.MAX_VALUE))
+        int attempts = policy.get("max_attempts", max -> (int) max.number(0, Integer.MAX_VALUE))
                 .orElse(0);
         return policy.get("condition", condition -> policyNamed(condition.text(), attempts, condition))
                 .orElseGet(RestartPolicy::alwaysRestart);

@@ -32,11 +32,11 @@ public record Service(
     /**
      * Reads a service.
      *
-     * @param there the names of all enabled services
+     * @param present the names of all enabled services
      * @throws IllegalArgumentException in one line that names file, line and setting
      */
     public static Service of(
-            Setting service, Volumes volumes, ConfigsAndSecrets given, SharedNetwork network, Set<String> there) {
+            Setting service, Volumes volumes, ConfigsAndSecrets given, SharedNetwork network, Set<String> present) {
         ServiceKeys.check(service);
         Mounts mounts = Mounts.of(service, volumes, given);
         return new Service(
@@ -44,7 +44,7 @@ public record Service(
                 ServiceImage.of(service),
                 ResourceLimits.replicas(service),
                 ServicePorts.of(service),
-                Dependency.of(service, there),
+                Dependency.of(service, present),
                 mounts,
                 HostNames.of(service, network),
                 ContainerSetting.all(List.of(

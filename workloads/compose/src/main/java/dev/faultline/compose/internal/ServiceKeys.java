@@ -10,7 +10,7 @@ final class ServiceKeys {
     private static final String NETWORK = "fault injection needs a separate network and address for each node";
     private static final String PROCESSES = "fault injection needs separate namespaces and cgroups for each node";
     private static final String HOOKS = "use x-faultline.once for setup steps";
-    static final String STRANGE = "remove it if the system can run without it";
+    static final String REMOVE_HINT = "remove it if the system can run without it";
 
     /** The unsupported Compose settings, each with its reason. */
     static final Map<String, String> REFUSED = Map.ofEntries(
@@ -27,17 +27,17 @@ final class ServiceKeys {
             Map.entry("pre_stop", HOOKS),
             Map.entry("provider", "Faultline tests only containers"),
             Map.entry("models", "Faultline tests only containers"),
-            Map.entry("blkio_config", STRANGE),
-            Map.entry("cpu_count", STRANGE),
-            Map.entry("cpu_percent", STRANGE),
-            Map.entry("cpu_rt_period", STRANGE),
-            Map.entry("cpu_rt_runtime", STRANGE),
-            Map.entry("credential_spec", STRANGE),
-            Map.entry("device_cgroup_rules", STRANGE),
-            Map.entry("gpus", STRANGE),
-            Map.entry("isolation", STRANGE),
-            Map.entry("storage_opt", STRANGE),
-            Map.entry("use_api_socket", STRANGE));
+            Map.entry("blkio_config", REMOVE_HINT),
+            Map.entry("cpu_count", REMOVE_HINT),
+            Map.entry("cpu_percent", REMOVE_HINT),
+            Map.entry("cpu_rt_period", REMOVE_HINT),
+            Map.entry("cpu_rt_runtime", REMOVE_HINT),
+            Map.entry("credential_spec", REMOVE_HINT),
+            Map.entry("device_cgroup_rules", REMOVE_HINT),
+            Map.entry("gpus", REMOVE_HINT),
+            Map.entry("isolation", REMOVE_HINT),
+            Map.entry("storage_opt", REMOVE_HINT),
+            Map.entry("use_api_socket", REMOVE_HINT));
 
     /**
      * Keys that are read elsewhere or ignored. For example, the harness collects logs itself.

@@ -23,7 +23,7 @@ public final class EnvFile {
     private static final Pattern BARE = Pattern.compile("[^\\r\\n]*");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(?:([abfnrtv$\"\\\\])|0([0-3][0-7]{2}))");
     private static final String ESCAPES = "abfnrtv";
-    private static final String MEANT = "\u0007\b\f\n\r\t\u000b";
+    private static final String UNESCAPED = "\u0007\b\f\n\r\t\u000b";
 
     private final String text;
     private final String name;
@@ -173,7 +173,7 @@ public final class EnvFile {
             }
             int known = ESCAPES.indexOf(letter);
             return Matcher.quoteReplacement(
-                    letter.equals("$") ? "$$" : known < 0 ? letter : MEANT.substring(known, known + 1));
+                    letter.equals("$") ? "$$" : known < 0 ? letter : UNESCAPED.substring(known, known + 1));
         });
     }
 

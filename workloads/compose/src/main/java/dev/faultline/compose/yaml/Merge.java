@@ -120,11 +120,11 @@ final class Merge {
         }
         Map<String, YamlNode> all = new LinkedHashMap<>(first);
         second.forEach((name, piece) -> {
-            YamlNode there = all.get(name);
+            YamlNode existing = all.get(name);
             if (piece.instead() && piece.content() == null) {
                 all.remove(name);
             } else {
-                all.put(name, there == null || piece.instead() ? piece : both.of(name, there, piece));
+                all.put(name, existing == null || piece.instead() ? piece : both.of(name, existing, piece));
             }
         });
         return after.holding(all);

@@ -82,8 +82,8 @@ public final class Setting {
      * Returns this file without the setting that caused the error. Returns empty unless that setting is nested in a
      * service, a volume or a similar entry.
      */
-    public Optional<Setting> withoutCauseOf(IllegalArgumentException complaint) {
-        return complaint instanceof Mistake mistake ? without(mistake, 1).map(Setting::top) : Optional.empty();
+    public Optional<Setting> withoutCauseOf(IllegalArgumentException error) {
+        return error instanceof Mistake mistake ? without(mistake, 1).map(Setting::top) : Optional.empty();
     }
 
     /** @param depth the nesting level of this setting's children; 1 for the file's top-level keys */
@@ -155,16 +155,16 @@ public final class Setting {
         };
     }
 
-    public long number(long least, long most) {
+    public long number(long min, long max) {
         try {
             long number = Long.parseLong(text().strip());
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
             // reported below
         }
-        String range = most == Long.MAX_VALUE ? least + " or more" : least + " to " + most;
+        String range = max == Long.MAX_VALUE ? min + " or more" : min + " to " + max;
         throw wrong("must be a whole number, " + range + ", not \"" + text() + "\"");
     }
 

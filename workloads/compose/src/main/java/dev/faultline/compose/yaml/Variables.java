@@ -122,17 +122,17 @@ public final class Variables implements UnaryOperator<String> {
             throw wrong(inside);
         }
         @Nullable String value = values.apply(name);
-        boolean there = value != null && (emptyCounts || !value.isEmpty());
+        boolean present = value != null && (emptyCounts || !value.isEmpty());
         String word = form.substring(1);
         return switch (form.charAt(0)) {
-            case '-' -> there ? String.valueOf(value) : filled(word, depth);
-            case '+' -> there ? filled(word, depth) : "";
+            case '-' -> present ? String.valueOf(value) : filled(word, depth);
+            case '+' -> present ? filled(word, depth) : "";
             case '?' -> {
-                if (!there && lenient) {
+                if (!present && lenient) {
                     missing.add(name);
                     yield "";
                 }
-                if (!there) {
+                if (!present) {
                     throw new IllegalArgumentException("variable " + name + " is required"
                             + (word.isEmpty() ? "" : ": " + filled(word, depth)) + " (set it, or add it to .env)");
                 }

@@ -112,11 +112,11 @@ public final class YamlFile {
                     .limit(line)
                     .filter(one -> !one.isBlank() && !one.strip().startsWith("#"))
                     .toList();
-            boolean strange =
+            boolean unexpected =
                     before.stream().skip(Math.max(0, before.size() - 2)).anyMatch(near -> near.indexOf(NO_BREAK) >= 0);
             throw new IllegalArgumentException(
                     name + ":" + line + ": no YAML: " + e.getProblem()
-                            + (strange
+                            + (unexpected
                                     ? " (the line contains a non-breaking space: replace it with a normal space)"
                                     : ""),
                     e);

@@ -37,7 +37,7 @@ record CpuCounters(Map<String, Map<String, Long>> places) {
     CpuUse since(CpuCounters earlier, long nanos) {
         Double machine = null;
         String busiest = null;
-        double most = 0;
+        double max = 0;
         for (String name : places.keySet()) {
             long ticks = growth(earlier, name, "ticks");
             if (ticks > 0) {
@@ -49,14 +49,14 @@ record CpuCounters(Map<String, Map<String, Long>> places) {
             if (quota > 0 && period > 0) {
                 double allowedMicros = (double) nanos / 1e3 * (double) quota / (double) period;
                 double percent = Math.min(100, 100.0 * (double) growth(earlier, name, "used") / allowedMicros);
-                if (percent > most) {
+                if (percent > max) {
                     busiest = name;
-                    most = percent;
+                    max = percent;
                 }
             }
         }
         long speed = counter("", "speed");
-        return new CpuUse(machine, busiest, most, speed < 0 ? null : speed);
+        return new CpuUse(machine, busiest, max, speed < 0 ? null : speed);
     }
 
     private long growth(CpuCounters earlier, String place, String name) {

@@ -24,25 +24,25 @@ final class Plot {
 
     /** An axis with its ticks, of which the first and the last are its ends. */
     private record Axis(List<Double> ticks, boolean logarithmic) {
-        static Axis linear(double most) {
-            double decade = Math.pow(10, Math.floor(Math.log10(most / 5)));
+        static Axis linear(double max) {
+            double decade = Math.pow(10, Math.floor(Math.log10(max / 5)));
             double tick = DoubleStream.of(1, 2, 5, 10)
                     .map(factor -> factor * decade)
-                    .filter(size -> size * 6 >= most)
+                    .filter(size -> size * 6 >= max)
                     .findFirst()
                     .orElseThrow();
             return new Axis(
-                    DoubleStream.iterate(0, value -> value < most + tick, value -> value + tick)
+                    DoubleStream.iterate(0, value -> value < max + tick, value -> value + tick)
                             .boxed()
                             .toList(),
                     false);
         }
 
-        static Axis decades(double least, double most) {
-            List<Double> ticks = new ArrayList<>(List.of(Math.pow(10, Math.floor(Math.log10(least)))));
+        static Axis decades(double min, double max) {
+            List<Double> ticks = new ArrayList<>(List.of(Math.pow(10, Math.floor(Math.log10(min)))));
             do {
                 ticks.add(10 * ticks.get(ticks.size() - 1));
-            } while (ticks.get(ticks.size() - 1) < most);
+            } while (ticks.get(ticks.size() - 1) < max);
             return new Axis(ticks, true);
         }
 
@@ -57,18 +57,18 @@ final class Plot {
     }
 
     private final List<Scenario> scenarios;
-    private final Function<Step, @Nullable Double> figure;
+    private final Function<Step, @Nullable Double> metric;
     private final Axis offered;
     private final Axis vertical;
 
-    private Plot(List<Scenario> scenarios, Function<Step, @Nullable Double> figure, boolean logarithmic) {
+    private Plot(List<Scenario> scenarios, Function<Step, @Nullable Double> metric, boolean logarithmic) {
         this.scenarios = scenarios;
-        this.figure = figure;
+        this.metric = metric;
         this.offered = Axis.linear(values(Step::rate).max().orElse(1));
         this.vertical = logarithmic
                 ? Axis.decades(
-                        Math.max(0.01, values(figure).min().orElse(1)),
-                        values(figure).max().orElse(1))
+                        Math.max(0.01, values(metric).min().orElse(1)),
+                        values(metric).max().orElse(1))
                 : offered;
     }
 
@@ -118,7 +118,7 @@ final class Plot {
         for (Step step : capacity.steps().stream()
                 .sorted(Comparator.comparingDouble(Step::rate))
                 .toList()) {
-            Double value = figure.apply(step);
+            Double value = metric.apply(step);
             if (value != null) {
                 String point = x(step.rate()) + " " + y(value);
                 points.add(point);

@@ -96,9 +96,9 @@ final class Requests {
         int third = answered.size() / 3;
         List<Request> first = answered.subList(0, third);
         List<Request> last = answered.subList(answered.size() - third, answered.size());
-        long apart = quantile(last, Request::due, 0.5) - quantile(first, Request::due, 0.5);
+        long gap = quantile(last, Request::due, 0.5) - quantile(first, Request::due, 0.5);
         long grown = quantile(last, Request::latency, 0.5) - quantile(first, Request::latency, 0.5);
-        return grown <= CPU_PERIOD_NANOS ? 0 : (double) grown / (double) apart;
+        return grown <= CPU_PERIOD_NANOS ? 0 : (double) grown / (double) gap;
     }
 
     /** The error of the first request that was sent and not answered. */

@@ -47,10 +47,10 @@ public record Settings(
         }
     }
 
-    private static void require(String option, double value, double least, double most) {
-        if (!(value >= least && value <= most)) {
-            throw new IllegalArgumentException(option + ": must be " + Amounts.plain(least) + " to "
-                    + Amounts.plain(most) + ", not " + Amounts.plain(value));
+    private static void require(String option, double value, double min, double max) {
+        if (!(value >= min && value <= max)) {
+            throw new IllegalArgumentException(option + ": must be " + Amounts.plain(min) + " to " + Amounts.plain(max)
+                    + ", not " + Amounts.plain(value));
         }
     }
 

@@ -57,7 +57,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
         MetricsRecord metrics = metrics(requests, length);
         List<Outcome> outcomes = outcomes(metrics);
         Optional<String> missed = missed(requests, outcomes);
-        Optional<String> doubt = tooFew(requests, rate, length)
+        Optional<String> whyUnknown = tooFew(requests, rate, length)
                 .or(() -> missed.isEmpty()
                         ? first(outcomes, VerdictKind.UNKNOWN)
                         : otherCause(requests, rate, length, cpu, unloadedMillis));
@@ -71,8 +71,8 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                 requests.dropped(),
                 millis(requests.lateness()),
                 cpu,
-                doubt.isPresent() ? Result.INCONCLUSIVE : missed.isPresent() ? Result.FAILED : Result.PASSED,
-                doubt.or(() -> missed).orElse(""));
+                whyUnknown.isPresent() ? Result.INCONCLUSIVE : missed.isPresent() ? Result.FAILED : Result.PASSED,
+                whyUnknown.or(() -> missed).orElse(""));
     }
 
     private MetricsRecord metrics(Requests requests, Duration length) {

@@ -27,16 +27,16 @@ public record TraceFilter(long from, long to, List<String> nodes) {
     }
 
     /** Keeps the entries that overlap the time and involve one of the nodes. Any fault may affect any node. */
-    public StoryRecord applyTo(StoryRecord story) {
-        List<StoryRecord.Entry> entries = story.entries().stream()
+    public StoryRecord applyTo(StoryRecord trace) {
+        List<StoryRecord.Entry> entries = trace.entries().stream()
                 .filter(entry -> entry.at() <= to && end(entry) >= from && involvesNodes(entry))
                 .toList();
         return new StoryRecord(
-                Math.max(from, story.from()),
-                Math.min(to, story.to()),
-                story.lanes(),
+                Math.max(from, trace.from()),
+                Math.min(to, trace.to()),
+                trace.lanes(),
                 entries,
-                story.whole() && !limitsTime());
+                trace.whole() && !limitsTime());
     }
 
     private static long end(StoryRecord.Entry entry) {

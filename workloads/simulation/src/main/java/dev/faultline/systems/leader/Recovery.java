@@ -22,28 +22,28 @@ import org.slf4j.LoggerFactory;
 final class Recovery {
     static final String CRITERION = "every member answers a read, and all agree on leader and term";
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-    private static final String NOBODY = "0/";
+    private static final String NO_LEADER = "0/";
 
     private final SingleLeader system;
     private final Cluster cluster;
-    private final Duration patience;
+    private final Duration timeout;
 
-    /** @param patience how long a read may take */
-    Recovery(SingleLeader system, Cluster cluster, Duration patience) {
+    /** @param timeout how long a read may take */
+    Recovery(SingleLeader system, Cluster cluster, Duration timeout) {
         this.system = system;
         this.cluster = cluster;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Returns why the cluster has not recovered, or empty if it has. */
     Optional<String> missing() {
         List<Node> members = chosen(cluster.nodes(), this::isMember);
-        List<Node> silent = chosen(members, node -> !reads(node, patience));
+        List<Node> silent = chosen(members, node -> !reads(node, timeout));
         if (!silent.isEmpty()) {
             return Optional.of("no read from " + silent.stream().map(Node::name).collect(joining(" ")));
         }
         List<String> views = cluster.map(members, Recovery::view);
-        return views.stream().distinct().count() == 1 && !views.get(0).startsWith(NOBODY)
+        return views.stream().distinct().count() == 1 && !views.get(0).startsWith(NO_LEADER)
                 ? Optional.empty()
                 : Optional.of("the members do not agree on leader/term: " + views);
     }
@@ -73,8 +73,8 @@ final class Recovery {
     }
 
     /** Whether the node answers a read, directly or by forwarding it. */
-    static boolean reads(Node node, Duration patience) {
-        try (ProtocolClient client = ProtocolClient.of(node, patience)) {
+    static boolean reads(Node node, Duration timeout) {
+        try (ProtocolClient client = ProtocolClient.of(node, timeout)) {
             client.perform(readFor(node));
             return true;
         } catch (Exception e) {

@@ -44,7 +44,7 @@ public final class SingleLeader extends ReferenceSystem
                 Memberships.Offered,
                 Transactions.Offered,
                 Watches.Offered {
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     public SingleLeader() {
         super(SingleLeaderFactory.NAME);
@@ -85,19 +85,19 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        boolean askedOfLeader = !Set.of("local", "session").contains(options.get("reads"));
-        return askedOfLeader && options.get("replication").equals("quorum")
+        boolean viaLeader = !Set.of("local", "session").contains(options.get("reads"));
+        return viaLeader && options.get("replication").equals("quorum")
                 ? ReadGuarantee.LINEARIZABLE
                 : ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return new Recovery(this, cluster, patience).missing();
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return new Recovery(this, cluster, timeout).missing();
     }
 
     @Override
     public boolean hasCaughtUp(Node node) {
-        return Recovery.reads(node, GLANCE);
+        return Recovery.reads(node, PROBE_TIMEOUT);
     }
 }

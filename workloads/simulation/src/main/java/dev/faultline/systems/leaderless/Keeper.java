@@ -37,11 +37,11 @@ enum Keeper {
      */
     static boolean quorumsOverlap(Options options) {
         int copies = Math.toIntExact(options.number("copies"));
-        int asked = Stream.of("read", "write")
+        int required = Stream.of("read", "write")
                 .map(options::get)
                 .mapToInt(level -> level.equals(ClientLevel.MIXED) ? 1 : owners(level, copies))
                 .sum();
-        return asked > copies
+        return required > copies
                 && options.get("quorum").equals("strict")
                 && options.get("sessions").equals("free")
                 && options.number("evict-millis") == 0;

@@ -49,7 +49,7 @@ public final class Leaderless extends ReferenceSystem
                 Memberships.Offered,
                 Transactions.Offered {
     private static final Logger LOG = LoggerFactory.getLogger(Leaderless.class);
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     public Leaderless() {
         super(LeaderlessFactory.NAME);
@@ -113,16 +113,16 @@ public final class Leaderless extends ReferenceSystem
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         String silent = cluster.nodes().stream()
-                .filter(node -> !isOutsider(node) && !reads(node, patience))
+                .filter(node -> !isOutsider(node) && !reads(node, timeout))
                 .map(Node::name)
                 .collect(joining(" "));
         if (!silent.isEmpty()) {
             return Optional.of("no read from " + silent);
         }
         String behind = cluster.nodes().stream()
-                .filter(node -> !isOutsider(node) && !isRepaired(node, patience))
+                .filter(node -> !isOutsider(node) && !isRepaired(node, timeout))
                 .map(Node::name)
                 .collect(joining(" "));
         return behind.isEmpty()
@@ -130,8 +130,8 @@ public final class Leaderless extends ReferenceSystem
                 : Optional.of("replicas still differ between the other nodes and " + behind);
     }
 
-    private static boolean isRepaired(Node node, Duration patience) {
-        try (ProtocolClient client = ProtocolClient.of(node, patience)) {
+    private static boolean isRepaired(Node node, Duration timeout) {
+        try (ProtocolClient client = ProtocolClient.of(node, timeout)) {
             return client.ask(new Request.Status()).toString().contains("\nunrepaired=0");
         } catch (Exception e) {
             LOG.debug("{} does not tell how it is", node, e);
@@ -149,11 +149,11 @@ public final class Leaderless extends ReferenceSystem
 
     @Override
     public boolean hasCaughtUp(Node node) {
-        return reads(node, GLANCE);
+        return reads(node, PROBE_TIMEOUT);
     }
 
-    private static boolean reads(Node node, Duration patience) {
-        try (ProtocolClient client = ProtocolClient.of(node, patience)) {
+    private static boolean reads(Node node, Duration timeout) {
+        try (ProtocolClient client = ProtocolClient.of(node, timeout)) {
             client.perform(new SetOperation.Read("recovered"));
             return true;
         } catch (Exception e) {

@@ -24,10 +24,10 @@ final class FrameSocket implements Closeable {
     private byte[] bytes = new byte[FIRST_BYTES];
     private int filled;
 
-    FrameSocket(InetSocketAddress to, Duration patience) throws IOException {
+    FrameSocket(InetSocketAddress to, Duration timeout) throws IOException {
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(to, millis(patience.toNanos()));
+            socket.connect(to, millis(timeout.toNanos()));
             in = socket.getInputStream();
         } catch (IOException e) {
             close();

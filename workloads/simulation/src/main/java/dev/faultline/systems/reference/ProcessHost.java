@@ -26,7 +26,7 @@ record ProcessHost(Node node) implements ReferenceHost {
     /** The jar is outside the data directory, whose disk may fail. */
     private static final String JAR = "/opt/faultline/node-programs.jar";
 
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     /** A fresh start uploads the jar, and restarts reuse it. */
     @Override
@@ -76,7 +76,7 @@ record ProcessHost(Node node) implements ReferenceHost {
     @Override
     public Optional<NodeView> view() {
         try (Connection connection = connect()) {
-            Response response = connection.await(GLANCE, done -> {
+            Response response = connection.await(PROBE_TIMEOUT, done -> {
                 connection.listen(frame ->
                         done.accept(Reply.of(ResponseFrame.decode(frame).response())));
                 connection.send(
@@ -112,7 +112,7 @@ record ProcessHost(Node node) implements ReferenceHost {
     @Override
     public Connection connect() {
         try {
-            return new SocketConnection(node.fromHere(ReferenceSystem.CLIENT_PORT), GLANCE);
+            return new SocketConnection(node.fromHere(ReferenceSystem.CLIENT_PORT), PROBE_TIMEOUT);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

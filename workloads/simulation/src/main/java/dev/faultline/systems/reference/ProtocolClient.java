@@ -52,7 +52,7 @@ public final class ProtocolClient implements AutoCloseable {
         this.timeout = timeout;
         this.resends = resends;
         this.levels = levels;
-        connection.listen(this::hear);
+        connection.listen(this::receive);
     }
 
     /** Creates a client that uses the cluster's default consistency levels. */
@@ -148,7 +148,7 @@ public final class ProtocolClient implements AutoCloseable {
         connection.send(new RequestFrame(id, request, seen).encode(), () -> settle(id, BROKEN));
     }
 
-    private void hear(byte[] frame) {
+    private void receive(byte[] frame) {
         ResponseFrame answer = ResponseFrame.decode(frame);
         seen = Math.max(seen, answer.seen());
         settle(answer.id(), answer.response());

@@ -55,7 +55,7 @@ final class ProtocolWatches implements Watches {
 
     @Override
     public List<Long> watch(List<Watch> watches, boolean slow) throws Exception {
-        long revision = ask(List.of(), 0).get(0).get(0);
+        long revision = fetch(List.of(), 0).get(0).get(0);
         cursors.clear();
         for (Watch watch : watches) {
             Long from = watch.from();
@@ -66,7 +66,7 @@ final class ProtocolWatches implements Watches {
 
     @Override
     public Polled poll(int limit, boolean progress) throws Exception {
-        Iterator<List<Long>> rows = ask(List.copyOf(cursors.values()), limit).iterator();
+        Iterator<List<Long>> rows = fetch(List.copyOf(cursors.values()), limit).iterator();
         long compacted = rows.next().get(1);
         List<Response> responses = new ArrayList<>();
         new TreeMap<>(cursors).forEach((watch, cursor) -> {
@@ -92,7 +92,7 @@ final class ProtocolWatches implements Watches {
     }
 
     /** A poll changes nothing on the node, so its failure is definite. */
-    private List<List<Long>> ask(List<Cursor> positions, int limit) throws Exception {
+    private List<List<Long>> fetch(List<Cursor> positions, int limit) throws Exception {
         try {
             return Values.rows(client.perform(new WatchOperation.Poll(positions, limit)));
         } catch (IOException | TimeoutException e) {

@@ -28,7 +28,7 @@ abstract class ReferenceClients extends SimulatedSystem {
     }
 
     /** Returns the peer address of the node with this number. */
-    abstract String address(Node asked, int number);
+    abstract String address(Node via, int number);
 
     /** Creates a client that uses the consistency levels in the options. */
     private static ProtocolClient client(Node node, Options options, Duration timeout) {

@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
 public abstract class ReferenceSystem extends ReferenceClients {
     static final int CLIENT_PORT = 7000;
     private static final int PEER_PORT = 7001;
-    private static final Duration GLANCE = Duration.ofSeconds(1);
-    private static final int ATTEMPTS_TO_CHANGE_MEMBERS = 10;
-    private static final Duration TO_CHANGE_MEMBERS = Duration.ofSeconds(5);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final int CHANGE_ATTEMPTS = 10;
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(ReferenceSystem.class);
 
     private final String program;
@@ -133,67 +133,66 @@ public abstract class ReferenceSystem extends ReferenceClients {
     /**
      * Returns the peer address of the node with this number.
      *
-     * @param asked a started node of the same cluster
+     * @param via a started node of the same cluster
      */
     @Override
-    final String address(Node asked, int number) {
+    final String address(Node via, int number) {
         String address =
-                addresses.getOrDefault(asked, Collections.emptySortedMap()).get(number);
+                addresses.getOrDefault(via, Collections.emptySortedMap()).get(number);
         if (address == null) {
-            throw new IllegalArgumentException("there is no node " + number + " beside " + asked);
+            throw new IllegalArgumentException("there is no node " + number + " beside " + via);
         }
         return address;
     }
 
     /** Lists the members, for subclasses that declare {@link dev.faultline.harness.system.ChangesMembership}. */
-    public Optional<SortedSet<String>> members(Node teller, Cluster cluster) {
-        try (ProtocolClient client = ProtocolClient.of(teller, GLANCE)) {
+    public Optional<SortedSet<String>> members(Node node, Cluster cluster) {
+        try (ProtocolClient client = ProtocolClient.of(node, PROBE_TIMEOUT)) {
             SortedSet<String> names = new TreeSet<>();
             Values.numbers(client.ask(new MemberRequest.Members())).forEach(number -> names.add("n" + number));
             return Optional.of(names);
         } catch (Exception e) {
-            LOG.debug("{} does not tell the members", teller, e);
+            LOG.debug("{} does not tell the members", node, e);
             return Optional.empty();
         }
     }
 
     /** Removes a member, for subclasses that declare {@code ChangesMembership}. */
-    public void removeMember(Node member, Node asked) {
-        change(asked, new MemberRequest.Remove(number(member)));
+    public void removeMember(Node member, Node via) {
+        change(via, new MemberRequest.Remove(number(member)));
     }
 
     /**
      * Adds a member, for subclasses that declare {@code ChangesMembership}. If an earlier attempt started it, it keeps running.
      */
-    public void addMember(Node newcomer, Node asked, Options options) {
+    public void addMember(Node newcomer, Node via, Options options) {
         if (process(newcomer).isEmpty()) {
-            SortedMap<Integer, String> peers = new TreeMap<>(Map.of(number(asked), address(asked)));
+            SortedMap<Integer, String> peers = new TreeMap<>(Map.of(number(via), address(via)));
             if (this instanceof HasLeader && ReferenceHost.of(newcomer) instanceof ProcessHost) {
                 // A process can answer the leader only if it knows its address. The simulator delivers by node number.
-                peers.putAll(addresses.getOrDefault(asked, Collections.emptySortedMap()));
+                peers.putAll(addresses.getOrDefault(via, Collections.emptySortedMap()));
                 peers.remove(number(newcomer));
             }
             launch(newcomer, peers, options, true);
         }
-        change(asked, new MemberRequest.Add(number(newcomer), address(newcomer)));
+        change(via, new MemberRequest.Add(number(newcomer), address(newcomer)));
     }
 
     /**
      * Retries a membership change, because the cluster responds within about a second and a new process may take longer
      * to start. The cluster refuses a retry while the change is in progress, and acknowledges it afterwards.
      */
-    private static void change(Node asked, MemberRequest request) {
+    private static void change(Node via, MemberRequest request) {
         Exception last = null;
-        for (int attempt = 0; attempt < ATTEMPTS_TO_CHANGE_MEMBERS; attempt++) {
-            try (ProtocolClient client = ProtocolClient.of(asked, TO_CHANGE_MEMBERS)) {
+        for (int attempt = 0; attempt < CHANGE_ATTEMPTS; attempt++) {
+            try (ProtocolClient client = ProtocolClient.of(via, CHANGE_TIMEOUT)) {
                 client.ask(request);
                 return;
             } catch (Exception e) {
                 last = e;
             }
         }
-        throw new ShellException(
-                asked + ": " + request + ": " + (last == null ? "not asked" : last.getMessage()), last);
+        throw new ShellException(via + ": " + request + ": " + (last == null ? "not asked" : last.getMessage()), last);
     }
 
     static String log(String program) {

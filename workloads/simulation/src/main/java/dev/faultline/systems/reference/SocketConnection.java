@@ -43,11 +43,11 @@ final class SocketConnection implements Connection {
     /**
      * Connects.
      *
-     * @throws IOException when that fails within {@code patience}
+     * @throws IOException when that fails within {@code timeout}
      */
-    SocketConnection(InetSocketAddress node, Duration patience) throws IOException {
+    SocketConnection(InetSocketAddress node, Duration timeout) throws IOException {
         this.node = node;
-        this.socket = new FrameSocket(node, patience);
+        this.socket = new FrameSocket(node, timeout);
     }
 
     @Override
@@ -73,10 +73,10 @@ final class SocketConnection implements Connection {
 
     private void hangUp() {
         disconnect();
-        List<Runnable> told = List.copyOf(unanswered);
+        List<Runnable> callbacks = List.copyOf(unanswered);
         unanswered.clear();
         answers = 0;
-        told.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 
     private void disconnect() {

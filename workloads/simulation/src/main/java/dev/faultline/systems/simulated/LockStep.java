@@ -31,7 +31,7 @@ import java.util.List;
 public final class LockStep extends SimulatedSystem
         implements HasLeader, TellsRole, TakesOperations, ReadGuarantee.Stated {
     private static final String COMMAND = "command";
-    private static final String PATIENCE = "answer-seconds";
+    private static final String TIMEOUT_OPTION = "answer-seconds";
     private static final String READS = "reads";
     private static final String LINKS = "links";
 
@@ -51,7 +51,7 @@ public final class LockStep extends SimulatedSystem
                         "unordered: messages can be lost, duplicated and reordered; ordered: nodes have connections, as with TCP",
                         "unordered",
                         "ordered"),
-                Option.number(PATIENCE, "the real time that the program has to answer one event", 10, 1));
+                Option.number(TIMEOUT_OPTION, "the real time that the program has to answer one event", 10, 1));
     }
 
     @Override
@@ -81,7 +81,8 @@ public final class LockStep extends SimulatedSystem
 
     @Override
     protected NodeProgram program(int self, List<Integer> members, Options options) {
-        return new LockStepProgram(members, command(options), Duration.ofSeconds(options.number(PATIENCE)), options);
+        return new LockStepProgram(
+                members, command(options), Duration.ofSeconds(options.number(TIMEOUT_OPTION)), options);
     }
 
     @Override

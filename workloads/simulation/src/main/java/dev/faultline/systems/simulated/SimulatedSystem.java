@@ -191,9 +191,9 @@ public abstract class SimulatedSystem implements SystemUnderTest, Killable, Stop
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return SystemUnderTest.super
-                .recovered(cluster, patience)
+                .recovered(cluster, timeout)
                 .or(() -> this instanceof HasLeader ? disagreement(cluster) : Optional.empty());
     }
 

@@ -61,7 +61,7 @@ final class CommandClient implements ClientProcess {
         }
         kinds.given(invocation.value());
         program.send(line);
-        boolean first = program.owesItsFirstAnswer();
+        boolean first = program.owesFirstReply();
         String answer = program.answer(timeout);
         if (first) {
             programs.cameUp();

@@ -32,9 +32,9 @@ final class ErrorLog {
         reader.start();
     }
 
-    /** Waits up to {@code patience} for the output to end, and returns the last non-blank line. */
-    String last(Duration patience) throws InterruptedException {
-        reader.join(patience.toMillis());
+    /** Waits up to {@code timeout} for the output to end, and returns the last non-blank line. */
+    String last(Duration timeout) throws InterruptedException {
+        reader.join(timeout.toMillis());
         return tail.lines()
                 .filter(line -> !line.isBlank())
                 .reduce("", (earlier, later) -> later)

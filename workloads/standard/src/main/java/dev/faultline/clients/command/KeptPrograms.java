@@ -21,7 +21,7 @@ final class KeptPrograms {
         return new CommandClient.Programs() {
             @Override
             public Program start() throws IOException {
-                stopThoseOfOtherRuns(log);
+                stopOtherRuns(log);
                 Kept kept = waiting.remove(log);
                 if (kept != null && kept.command().equals(builder.command())) {
                     return kept.program();
@@ -49,7 +49,7 @@ final class KeptPrograms {
         };
     }
 
-    private void stopThoseOfOtherRuns(Path log) {
+    private void stopOtherRuns(Path log) {
         waiting.forEach((other, kept) -> {
             if (!Objects.equals(other.getParent(), log.getParent()) && waiting.remove(other, kept)) {
                 kept.program().close();

@@ -18,14 +18,14 @@ import org.slf4j.LoggerFactory;
 /** A program that is sent lines and answers each with one. */
 final class Program implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Program.class);
-    private static final Duration TO_END = Duration.ofSeconds(1);
-    private static final Duration FOR_LAST_WORDS = Duration.ofMillis(200);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration EXIT_TIMEOUT = Duration.ofMillis(200);
 
     private final Process process;
     private final OutputStream in;
     private final Answers answers;
     private final ErrorLog errors;
-    private volatile boolean asked;
+    private volatile boolean sent;
     private volatile boolean answered;
 
     private Program(Process process, Path log) {
@@ -47,17 +47,17 @@ final class Program implements AutoCloseable {
     }
 
     /** Whether the program is running and has been sent a request, but has never responded. */
-    boolean owesItsFirstAnswer() {
-        return asked && !answered && !answers.isOver() && process.isAlive();
+    boolean owesFirstReply() {
+        return sent && !answered && !answers.isOver() && process.isAlive();
     }
 
     void send(String line) throws IOException {
-        asked = true;
+        sent = true;
         try {
             in.write((line + "\n").getBytes(UTF_8));
             in.flush();
         } catch (IOException e) {
-            throw new IOException("the client's program took no operation" + lastWords(), e);
+            throw new IOException("the client's program took no operation" + exitMessage(), e);
         }
     }
 
@@ -70,19 +70,19 @@ final class Program implements AutoCloseable {
         String answer = answers.next(timeout)
                 .orElseThrow(() -> new IOException(
                         answers.isOver()
-                                ? "the client's program closed its output" + lastWords()
+                                ? "the client's program closed its output" + exitMessage()
                                 : "no answer within " + timeout.toMillis() + " ms"));
         answered = true;
         return answer;
     }
 
     /** Describes how the program exited, as in {@code , ended with 1: NameError: name 'x' is not defined}. */
-    private String lastWords() {
+    private String exitMessage() {
         try {
-            if (!process.waitFor(FOR_LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 return "";
             }
-            String last = errors.last(FOR_LAST_WORDS);
+            String last = errors.last(EXIT_TIMEOUT);
             return ", ended with " + process.exitValue() + (last.isEmpty() ? "" : ": " + last);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -103,7 +103,7 @@ final class Program implements AutoCloseable {
         all.forEach(ProcessHandle::destroy);
         try {
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                    .get(TO_END.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * usual.
  */
 final class SlowStarts {
-    private static final Duration TO_START = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
     private final Duration toStart;
     private final Map<List<Object>, Program> starting = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ final class SlowStarts {
     private final AtomicLong quickestNanos = new AtomicLong(Long.MAX_VALUE);
 
     SlowStarts() {
-        this(TO_START);
+        this(START_TIMEOUT);
     }
 
     /**
@@ -57,7 +57,7 @@ final class SlowStarts {
                     late.answer(timeout);
                     return late;
                 } catch (IOException e) {
-                    boolean starting = late.owesItsFirstAnswer();
+                    boolean starting = late.owesFirstReply();
                     end(late);
                     throw starting ? new IOException("the client's program is still starting", e) : e;
                 } catch (InterruptedException e) {
@@ -74,7 +74,7 @@ final class SlowStarts {
 
             @Override
             public void end(Program program) {
-                if (program.owesItsFirstAnswer() && quickestNanos.get() > timeout.toNanos()) {
+                if (program.owesFirstReply() && quickestNanos.get() > timeout.toNanos()) {
                     keep(client, program);
                 } else {
                     program.close();

@@ -36,25 +36,27 @@ final class ValueKinds {
     /**
      * Converts the completion's values back to the type that was written.
      *
-     * @param question the invocation's value, whose keys are in the same positions as the response's
+     * @param request the invocation's value, whose keys are in the same positions as the response's
      */
-    Completion understood(@Nullable Object question, Completion completion) {
+    Completion understood(@Nullable Object request, Completion completion) {
         return numbers && !texts && completion.outcome() == Completion.Outcome.OK
-                ? Completion.ok(answer(question, completion.value()))
+                ? Completion.ok(answer(request, completion.value()))
                 : completion;
     }
 
-    private static @Nullable Object answer(@Nullable Object question, @Nullable Object answer) {
-        if (!(question instanceof List<?> asked) || !(answer instanceof List<?> told) || asked.size() != told.size()) {
+    private static @Nullable Object answer(@Nullable Object request, @Nullable Object answer) {
+        if (!(request instanceof List<?> inputs)
+                || !(answer instanceof List<?> outputs)
+                || inputs.size() != outputs.size()) {
             return number(answer);
         }
-        int last = told.size() - 1;
-        List<@Nullable Object> understood = new ArrayList<>(told);
-        if (isKeyed(asked)) {
-            understood.set(last, number(told.get(last)));
+        int last = outputs.size() - 1;
+        List<@Nullable Object> understood = new ArrayList<>(outputs);
+        if (isKeyed(inputs)) {
+            understood.set(last, number(outputs.get(last)));
         } else {
             for (int i = 0; i <= last; i++) {
-                understood.set(i, answer(asked.get(i), told.get(i)));
+                understood.set(i, answer(inputs.get(i), outputs.get(i)));
             }
         }
         return Collections.unmodifiableList(understood);

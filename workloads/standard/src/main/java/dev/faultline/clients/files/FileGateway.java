@@ -49,55 +49,55 @@ public final class FileGateway implements Directories {
     }
 
     /** Sends a status query to the node's gateway. Returns empty if the response is ok, or else the reason. */
-    public static Optional<String> denial(Node node, String question, Duration patience) {
-        try (FileGateway gateway = new FileGateway(node.fromHere(PORT), patience)) {
-            return gateway.ask(question).isPresent() ? Optional.empty() : Optional.of(node + " is not " + question);
+    public static Optional<String> denial(Node node, String request, Duration timeout) {
+        try (FileGateway gateway = new FileGateway(node.fromHere(PORT), timeout)) {
+            return gateway.call(request).isPresent() ? Optional.empty() : Optional.of(node + " is not " + request);
         } catch (IOException | DefiniteFailure e) {
             return Optional.of(node + ": " + e.getMessage());
         }
     }
 
     /** Returns why a gateway considers the system unhealthy, or empty if none does. */
-    public static Optional<String> amiss(Cluster cluster, Duration patience) {
-        return cluster.map(cluster.nodes(), node -> denial(node, "whole", patience)).stream()
+    public static Optional<String> amiss(Cluster cluster, Duration timeout) {
+        return cluster.map(cluster.nodes(), node -> denial(node, "whole", timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
     @Override
     public boolean create(String path) throws IOException, DefiniteFailure {
-        return ask("create " + path).isPresent();
+        return call("create " + path).isPresent();
     }
 
     @Override
     public boolean append(String path, String text) throws IOException, DefiniteFailure {
-        return ask("append " + path + " " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))
+        return call("append " + path + " " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))
                 .isPresent();
     }
 
     @Override
     public boolean rename(String from, String to) throws IOException, DefiniteFailure {
-        return ask("rename " + from + " " + to).isPresent();
+        return call("rename " + from + " " + to).isPresent();
     }
 
     @Override
     public boolean delete(String path) throws IOException, DefiniteFailure {
-        return ask("delete " + path).isPresent();
+        return call("delete " + path).isPresent();
     }
 
     @Override
     public Optional<String> read(String path) throws IOException, DefiniteFailure {
-        return ask("read " + path).map(FileGateway::decoded);
+        return call("read " + path).map(FileGateway::decoded);
     }
 
     @Override
     public Optional<String> readAtRest(String path) throws IOException, DefiniteFailure {
-        return ask("inspect " + path).map(FileGateway::decoded);
+        return call("inspect " + path).map(FileGateway::decoded);
     }
 
     @Override
     public List<String> list(String directory) throws IOException, DefiniteFailure {
-        String names = ask("list " + directory).orElse("");
+        String names = call("list " + directory).orElse("");
         return names.isEmpty() ? List.of() : List.of(names.split(" "));
     }
 
@@ -105,7 +105,7 @@ public final class FileGateway implements Directories {
         return new String(Base64.getDecoder().decode(content), UTF_8);
     }
 
-    private Optional<String> ask(String request) throws IOException, DefiniteFailure {
+    private Optional<String> call(String request) throws IOException, DefiniteFailure {
         String[] answer = exchange(request).split(" ", 2);
         String rest = answer.length > 1 ? answer[1] : "";
         return switch (answer[0]) {

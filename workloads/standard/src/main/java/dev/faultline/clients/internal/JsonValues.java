@@ -38,9 +38,9 @@ final class JsonValues {
     /**
      * @param answer the response's value, as parsed by Jackson
      */
-    static @Nullable Object inWordsOf(@Nullable Object question, @Nullable Object answer) {
+    static @Nullable Object inWordsOf(@Nullable Object request, @Nullable Object answer) {
         Set<String> keywords = new HashSet<>();
-        collect(question, keywords);
+        collect(request, keywords);
         return restored(answer, keywords);
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 /** Clients of any SQL database. Each connection is to one node, and each statement is sent once. */
 public final class JdbcClients implements Registers.Offered, Sets.Offered, Transactions.Offered {
     /** Distributed databases can be slow to create a table. */
-    private static final Duration TO_MAKE_TABLES = Duration.ofSeconds(30);
+    private static final Duration SCHEMA_TIMEOUT = Duration.ofSeconds(30);
 
     private final Function<Node, String> url;
     private final Demarcation demarcation;
@@ -112,7 +112,7 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
         properties.putAll(login.apply(node));
         Connection connection = DriverManager.getConnection(server, properties);
         try {
-            TransactedConnection.limit(connection, TO_MAKE_TABLES);
+            TransactedConnection.limit(connection, SCHEMA_TIMEOUT);
             Tables.makeUnlessThere(connection, Layout.of(options));
         } catch (SQLException | RuntimeException e) {
             abandon(connection, e);

@@ -56,7 +56,7 @@ final class Tables {
     /** Creates the missing tables. The connection must be in auto-commit mode. */
     static void makeUnlessThere(Connection connection, Layout layout) throws SQLException {
         List<Table> all = all(layout);
-        if (isThere(connection, all.get(all.size() - 1))) {
+        if (exists(connection, all.get(all.size() - 1))) {
             return;
         }
         for (Table table : all) {
@@ -75,13 +75,13 @@ final class Tables {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + table.name() + " (" + table.columns() + ")");
         } catch (SQLException e) {
-            if (!isThere(connection, table)) { // another client may have created it meanwhile
+            if (!exists(connection, table)) { // another client may have created it meanwhile
                 throw e;
             }
         }
     }
 
-    private static boolean isThere(Connection connection, Table table) {
+    private static boolean exists(Connection connection, Table table) {
         try (Statement statement = connection.createStatement()) {
             return statement.execute("SELECT COUNT(*) FROM " + table.name() + " WHERE 1 = 0");
         } catch (SQLException e) {

@@ -97,7 +97,7 @@ public final class TransactedConnection implements AutoCloseable {
         try {
             demarcation.commit(connection);
         } catch (SQLException e) {
-            throw saysAborted(e) && !mayHaveCommitted(e)
+            throw isAborted(e) && !mayHaveCommitted(e)
                     ? rolledBack(e)
                     : e; // some databases leave such a transaction open
         }
@@ -111,11 +111,11 @@ public final class TransactedConnection implements AutoCloseable {
      */
     private boolean mayHaveCommitted(SQLException aborted) {
         return String.valueOf(aborted.getMessage()).toLowerCase(Locale.ROOT).contains("expired")
-                || (aborted.getErrorCode() == DEADLOCK && mayHaveLostItsGroup(aborted));
+                || (aborted.getErrorCode() == DEADLOCK && mayHaveLostGroup(aborted));
     }
 
     /** A server without Galera may have no such variable. */
-    private boolean mayHaveLostItsGroup(SQLException aborted) {
+    private boolean mayHaveLostGroup(SQLException aborted) {
         try {
             return Statements.select(connection, "SHOW STATUS LIKE 'wsrep_ready'", row -> row.getString(2))
                     .contains("OFF");
@@ -137,18 +137,18 @@ public final class TransactedConnection implements AutoCloseable {
             }
         } catch (SQLException e) {
             failure.addSuppressed(e);
-            return failure instanceof SQLException told && saysAborted(told)
-                    ? new DefiniteFailure(told(told), failure)
+            return failure instanceof SQLException sql && isAborted(sql)
+                    ? new DefiniteFailure(describe(sql), failure)
                     : failure;
         }
-        return failure instanceof SQLException told ? new DefiniteFailure(told(told), failure) : failure;
+        return failure instanceof SQLException sql ? new DefiniteFailure(describe(sql), failure) : failure;
     }
 
-    private static boolean saysAborted(SQLException failure) {
+    private static boolean isAborted(SQLException failure) {
         return failure.getSQLState() != null && ABORTED.contains(failure.getSQLState());
     }
 
-    private static String told(SQLException failure) {
+    private static String describe(SQLException failure) {
         return failure.getSQLState() + " " + failure.getMessage();
     }
 

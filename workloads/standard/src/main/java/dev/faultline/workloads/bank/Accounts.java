@@ -58,12 +58,12 @@ final class Accounts implements Service {
         }
         return transactions.transact(transaction -> {
             Map<Long, Long> balances = transaction.read(List.of(from, to));
-            long rest = there(balances, from) - amount;
+            long rest = balance(balances, from) - amount;
             if (rest < 0) {
                 return false;
             }
             transaction.write(from, rest);
-            transaction.write(to, there(balances, to) + amount);
+            transaction.write(to, balance(balances, to) + amount);
             return true;
         });
     }
@@ -75,7 +75,7 @@ final class Accounts implements Service {
                 : sagas.running().stream().distinct().sorted().toList();
     }
 
-    private static long there(Map<Long, Long> balances, long account) throws DefiniteFailure {
+    private static long balance(Map<Long, Long> balances, long account) throws DefiniteFailure {
         Long balance = balances.get(account);
         if (balance == null) {
             throw new DefiniteFailure("no account " + account);

@@ -33,7 +33,7 @@ import java.util.Set;
  */
 @NeedsClient(LeaderElections.Offered.class)
 public final class Election implements Workload<ElectionClient> {
-    private static final Duration FINAL_PACE = Duration.ofMillis(100);
+    private static final Duration FINAL_DELAY = Duration.ofMillis(100);
     private static final int FINAL_SESSIONS = 10;
 
     @Override
@@ -95,7 +95,7 @@ public final class Election implements Workload<ElectionClient> {
     /** All clients read the remaining assignments. Then they continue until a leader has assigned tasks. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator candidates = eachThread(Candidate.resumed().delay(FINAL_PACE));
+        Generator candidates = eachThread(Candidate.resumed().delay(FINAL_DELAY));
         return phases(
                 eachThread(once(new Operation("read", Succession.FINAL))),
                 new UntilAssigned(candidates).timeLimit(session(options).multipliedBy(FINAL_SESSIONS)));

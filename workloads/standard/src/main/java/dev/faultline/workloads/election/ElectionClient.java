@@ -91,26 +91,26 @@ final class ElectionClient implements Service {
 
     /** The notifications that one candidate received, with their arrival times. */
     private final class Inbox implements LeaderElections.Listener {
-        private final Queue<Heard> heard = new ConcurrentLinkedQueue<>();
+        private final Queue<Heard> events = new ConcurrentLinkedQueue<>();
 
         @Override
         public void gone(long candidate) {
-            heard.add(new Heard(News.GONE, candidate, nanos.getAsLong()));
+            events.add(new Heard(News.GONE, candidate, nanos.getAsLong()));
         }
 
         @Override
         public void elected(long epoch) {
-            heard.add(new Heard(News.ELECTED, epoch, nanos.getAsLong()));
+            events.add(new Heard(News.ELECTED, epoch, nanos.getAsLong()));
         }
 
         @Override
         public void announced(long epoch) {
-            heard.add(new Heard(News.ANNOUNCED, epoch, nanos.getAsLong()));
+            events.add(new Heard(News.ANNOUNCED, epoch, nanos.getAsLong()));
         }
 
         List<News> take() {
             List<News> news = new ArrayList<>();
-            for (Heard one = heard.poll(); one != null; one = heard.poll()) {
+            for (Heard one = events.poll(); one != null; one = events.poll()) {
                 news.add(new News(
                         one.kind(), one.subject(), TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - one.atNanos())));
             }

@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  * @param answers their results so far
  */
 record Inspections(List<String> left, int clients, int asked, List<Completion> answers) implements Generator {
-    private static final Duration APART = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration INTERVAL = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Gives up after a minute, and a second more for each directory. */
     static Generator of(List<String> directories, int clients) {
         return new Inspections(directories, clients, 0, List.of())
-                .delay(APART)
-                .timeLimit(PATIENCE.plusSeconds(directories.size()));
+                .delay(INTERVAL)
+                .timeLimit(TIMEOUT.plusSeconds(directories.size()));
     }
 
     @Override

@@ -14,7 +14,7 @@ public final class FinalCheck {
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     /** Longer than the 5 s of failures at the end that make a run UNKNOWN. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private FinalCheck() {}
 
@@ -23,7 +23,7 @@ public final class FinalCheck {
      * time limit, which a single timeout may use up.
      */
     public static Generator of(Generator first, Operation operation) {
-        Generator again = repeat(operation).delay(INTERVAL).timeLimit(PATIENCE);
+        Generator again = repeat(operation).delay(INTERVAL).timeLimit(TIMEOUT);
         return untilOk(phases(first, again.then(once(operation))));
     }
 }

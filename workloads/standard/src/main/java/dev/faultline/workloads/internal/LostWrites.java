@@ -196,9 +196,9 @@ public record LostWrites(
     }
 
     /** A VALID finding that names the question which one round of possibly stale reads leaves open. */
-    public static Finding unchecked(Finding found, String question) {
+    public static Finding unchecked(Finding found, String claim) {
         Map<String, Object> details = new LinkedHashMap<>(found.details());
-        details.put(Finding.NOT_CHECKED, List.of("whether " + question + " (--option final-reads=linearizable)"));
+        details.put(Finding.NOT_CHECKED, List.of("whether " + claim + " (--option final-reads=linearizable)"));
         return new Finding(found.checker(), Verdict.valid(), details);
     }
 

@@ -24,8 +24,8 @@ public final class Settling {
     private Settling() {}
 
     /** @param what completes "seconds to wait at the end of the run for" */
-    public static Option option(String what, long preset) {
-        return Option.number(OPTION, "seconds to wait at the end of the run for " + what, preset, 0);
+    public static Option option(String what, long byDefault) {
+        return Option.number(OPTION, "seconds to wait at the end of the run for " + what, byDefault, 0);
     }
 
     public static long seconds(Options options) {

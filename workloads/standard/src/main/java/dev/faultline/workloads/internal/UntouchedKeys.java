@@ -49,9 +49,9 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
      * At most every seventh write goes to an untouched key. A prime period avoids aligning with a store that uses its
      * servers round-robin.
      */
-    private static final int WRITES_APART = 6;
+    private static final int WRITE_EVERY = 6;
 
-    private static final long NANOS_APART = 250_000_000;
+    private static final long INTERVAL_NANOS = 250_000_000;
 
     /** Until one key is stored, up to this many are tried without those distances. */
     private static final int FIRST_ATTEMPTS = 20;
@@ -65,7 +65,7 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
 
     /** The same load, with writes of untouched keys in between. */
     public Generator addTo(Generator load, Options options) {
-        return Behavior.of(options).writesUntouchedKeys() ? new Writing(this, load, 0, WRITES_APART, 0, false) : load;
+        return Behavior.of(options).writesUntouchedKeys() ? new Writing(this, load, 0, WRITE_EVERY, 0, false) : load;
     }
 
     /** Extends an expectation by the final reads of untouched keys. */
@@ -107,12 +107,12 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
                 return next.within(rest -> new Writing(keys, rest, sent, writes, dueNanos, stored));
             }
             long now = context.now();
-            boolean due = (stored || sent >= FIRST_ATTEMPTS) ? (writes >= WRITES_APART && now >= dueNanos) : writes > 0;
+            boolean due = (stored || sent >= FIRST_ATTEMPTS) ? (writes >= WRITE_EVERY && now >= dueNanos) : writes > 0;
             if (!due) {
                 return next.within(rest -> new Writing(keys, rest, sent, writes + 1, dueNanos, stored));
             }
             // The load does not advance, so its own write comes next.
-            long nextDue = now + Math.max(NANOS_APART, now / keys.density);
+            long nextDue = now + Math.max(INTERVAL_NANOS, now / keys.density);
             return new Next.Ready(
                     keys.write.apply(FIRST + sent),
                     ready.thread(),

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param hold the lock that it believes it holds, or null
  */
 record Holder(Settings settings, long count, @Nullable Hold hold) implements Generator {
-    private static final int WRITES_LEAST = 5;
+    private static final int WRITES_MIN = 5;
     private static final int WRITES_SPREAD = 20;
     private static final int WRITES_BETWEEN_RENEWALS = 4;
     private static final int READS_OF_A_HUNDRED = 30;
-    private static final Duration STALL_LEAST = Duration.ofMillis(500);
+    private static final Duration STALL_MIN = Duration.ofMillis(500);
     private static final int STALL_SPREAD_MILLIS = 1500;
 
     /**
@@ -123,10 +123,10 @@ record Holder(Settings settings, long count, @Nullable Hold hold) implements Gen
 
     private Hold acquired(Context context, Invocation invocation, Completion completion) {
         Dice dice = context.dice(count);
-        int writes = WRITES_LEAST + dice.below(WRITES_SPREAD);
+        int writes = WRITES_MIN + dice.below(WRITES_SPREAD);
         boolean stalls = dice.below(100) < settings.stalls();
         int before = 1 + dice.below(writes - 1);
-        Duration stall = settings.lease().plus(STALL_LEAST).plusMillis(dice.below(STALL_SPREAD_MILLIS));
+        Duration stall = settings.lease().plus(STALL_MIN).plusMillis(dice.below(STALL_SPREAD_MILLIS));
         long token = ((Number) Objects.requireNonNull(completion.value())).longValue();
         return new Hold(token, writes, stalls ? before : 0, stall.toNanos(), 0, invocation.nanos(), writes);
     }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @NeedsClient(Locks.Offered.class)
 public final class Lock implements Workload<LockClient> {
     private static final Operation READ = Operation.of("read");
-    private static final long LEASE_LEAST_SECONDS = 2;
+    private static final long LEASE_SECONDS_MIN = 2;
 
     @Override
     public String name() {
@@ -60,7 +60,7 @@ public final class Lock implements Workload<LockClient> {
                         "lease",
                         "seconds after which a lock expires unless its holder renews it",
                         2,
-                        LEASE_LEAST_SECONDS),
+                        LEASE_SECONDS_MIN),
                 Option.number("stalls", "the percentage of lock holders that stall until their lease expires", 30, 0));
     }
 

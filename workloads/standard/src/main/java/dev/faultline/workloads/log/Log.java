@@ -66,12 +66,12 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
     private static final int CHANGE_SECONDS = 5;
 
     /** Long enough for transactions to time out that crashed clients have left open. */
-    private static final Duration TO_READ = Duration.ofSeconds(60);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
     /** The time that a consumer group gets to evict crashed members and poll the remaining messages. */
-    private static final Duration TO_CATCH_UP = Duration.ofSeconds(15);
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(15);
 
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration INTERVAL = Duration.ofMillis(200);
 
     @Override
     public List<Option> options() {
@@ -169,8 +169,8 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
      */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator read =
-                untilOk(delay(PACE, repeat(new Operation("read", keys(shape)))).timeLimit(TO_READ));
+        Generator read = untilOk(
+                delay(INTERVAL, repeat(new Operation("read", keys(shape)))).timeLimit(READ_TIMEOUT));
         Generator reads = reserve(1, isTransactional(options) ? then(read, read) : read, then());
         int others = Math.min(shape.nodes(), shape.clients()) - 1;
         if (Replicas.readsEveryNode(options) && others > 0) {
@@ -185,8 +185,8 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
         Generator polls = repeat(
                 turn -> turn.lastOk().isEmpty() ? new Operation("subscribe", keys(shape)) : Operation.of("poll"));
         return phases(
-                reserve(shape.clients() / 2, then(), eachThread(delay(PACE, polls)))
-                        .timeLimit(TO_CATCH_UP),
+                reserve(shape.clients() / 2, then(), eachThread(delay(INTERVAL, polls)))
+                        .timeLimit(CATCH_UP_TIME),
                 reads);
     }
 

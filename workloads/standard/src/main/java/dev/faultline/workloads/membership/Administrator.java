@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param removed the nodes that may have been removed
  */
 record Administrator(int nodes, int spared, long count, TreeSet<Integer> removed) implements Generator {
-    private static final int ASKS_OF_A_HUNDRED = 30;
+    private static final int LIST_PERCENT = 30;
 
     Administrator {
         removed = new TreeSet<>(removed);
@@ -53,7 +53,7 @@ record Administrator(int nodes, int spared, long count, TreeSet<Integer> removed
                 .filter(node -> Math.floorMod(node - own, nodes) >= spared && !removed.contains(node))
                 .toArray();
         boolean mayRemove = removed.size() < (nodes - 1) / 2 && members.length > 0;
-        if (dice.below(100) < ASKS_OF_A_HUNDRED || (!mayRemove && removed.isEmpty())) {
+        if (dice.below(100) < LIST_PERCENT || (!mayRemove && removed.isEmpty())) {
             return Operation.of("members");
         }
         boolean removes = mayRemove && (removed.isEmpty() || dice.below(2) == 0);

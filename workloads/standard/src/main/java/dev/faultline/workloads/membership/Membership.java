@@ -113,9 +113,9 @@ public final class Membership implements Workload<Memberships>, ExpectsFinalStat
                 .mapToObj(node ->
                         untilOk(repeat(new Operation("add", (long) node)).limit(ADDS_MAX)))
                 .toArray(Generator[]::new);
-        Generator nobody = repeat(MEMBERS).limit(0);
+        Generator idle = repeat(MEMBERS).limit(0);
         return phases(
-                roles(role(onRegisters(shape), nobody), role(1, then(adds)), others(nobody)),
+                roles(role(onRegisters(shape), idle), role(1, then(adds)), others(idle)),
                 registers.finalOperations(shape, options));
     }
 

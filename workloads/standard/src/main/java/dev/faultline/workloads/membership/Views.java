@@ -44,7 +44,7 @@ public final class Views implements Workload<Memberships> {
     private static final int SPARED = 2;
 
     /** If a member is added back sooner than this, no view may ever show its removal. */
-    private static final Duration TO_SPREAD = Duration.ofSeconds(1);
+    private static final Duration SPREAD_TIME = Duration.ofSeconds(1);
 
     private static final long FINAL_QUESTIONS = 20;
     private static final Option FIRST_CHANGES = Option.oneOf(
@@ -91,13 +91,13 @@ public final class Views implements Workload<Memberships> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        Generator asks = repeat(MEMBERS);
+        Generator queries = repeat(MEMBERS);
         Duration interval = Duration.ofMillis(options.number("change-interval"));
         // A removal of unknown outcome may happen later, so only spared nodes are certain to be members at the end.
         Generator drawn = delay(interval, Administrator.sparing(SPARED, shape.nodes()));
         boolean atOnce = shape.nodes() > SPARED && !"drawn".equals(options.all().get(FIRST_CHANGES.name()));
         Generator administrator = atOnce ? then(leavesAndReturns(shape.nodes()), drawn) : drawn;
-        return changes(options) ? roles(role(1, administrator), others(asks)) : asks;
+        return changes(options) ? roles(role(1, administrator), others(queries)) : queries;
     }
 
     /**
@@ -163,7 +163,7 @@ public final class Views implements Workload<Memberships> {
                 if (!view.containsAll(everRemoved)) {
                     return Optional.empty();
                 }
-                overdue |= removedAt.values().stream().anyMatch(at -> call.invokedAt() - at >= TO_SPREAD.toNanos());
+                overdue |= removedAt.values().stream().anyMatch(at -> call.invokedAt() - at >= SPREAD_TIME.toNanos());
             }
         }
         return overdue

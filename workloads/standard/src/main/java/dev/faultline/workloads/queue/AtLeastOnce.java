@@ -21,15 +21,15 @@ import java.util.Objects;
  * dequeue that receives nothing fails. Only a dequeue of the final drain may return nil.
  */
 final class AtLeastOnce {
-    static final String NOTHING_CAME = "nothing came";
+    static final String NO_MESSAGE = "nothing came";
 
     /** The argument of the final dequeues. */
     private static final String DRAIN = "drain";
 
     /** The time that a broker gets to detect dead consumers and redeliver their messages. */
-    private static final Duration TO_COME_AGAIN = Duration.ofSeconds(90);
+    private static final Duration REDELIVERY_TIME = Duration.ofSeconds(90);
 
-    private static final long DRAIN_APART_NANOS_MAX = 20_000_000;
+    private static final long DRAIN_GAP_NANOS_MAX = 20_000_000;
 
     private AtLeastOnce() {}
 
@@ -42,10 +42,10 @@ final class AtLeastOnce {
 
     /** Every client dequeues, no slower than it worked before, until the broker tells it that the queue is empty. */
     static Generator drain(Shape shape) {
-        long apart = Math.min(DRAIN_APART_NANOS_MAX, Math.round(1e9 * shape.clients() / shape.rate()));
-        Generator dequeues = repeat(new Operation("dequeue", DRAIN)).delay(Duration.ofNanos(apart));
+        long gap = Math.min(DRAIN_GAP_NANOS_MAX, Math.round(1e9 * shape.clients() / shape.rate()));
+        Generator dequeues = repeat(new Operation("dequeue", DRAIN)).delay(Duration.ofNanos(gap));
         return eachThread(untilOk(Objects::isNull, dequeues))
-                .timeLimit(shape.timeLimit().plus(TO_COME_AGAIN));
+                .timeLimit(shape.timeLimit().plus(REDELIVERY_TIME));
     }
 
     static Completion apply(BrokerQueues queues, Invocation invocation) throws Exception {
@@ -61,7 +61,7 @@ final class AtLeastOnce {
                 Long message = queues.dequeue(QUEUE);
                 yield message != null || (DRAIN.equals(argument) && queues.isEmpty(QUEUE))
                         ? Completion.ok(message)
-                        : Completion.fail(argument, NOTHING_CAME);
+                        : Completion.fail(argument, NO_MESSAGE);
             }
             default -> throw new IllegalArgumentException("no function " + invocation.function());
         };

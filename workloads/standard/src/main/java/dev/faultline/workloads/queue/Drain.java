@@ -18,7 +18,7 @@ record Drain(int failures, long firstFailure, long lastFailure, Generator dequeu
     private static final long PAUSE_NANOS = 1_000_000_000;
 
     /** Longer than the 5 s of failures at the end that make a run UNKNOWN. */
-    private static final long PATIENCE_NANOS = 15_000_000_000L;
+    private static final long TIMEOUT_NANOS = 15_000_000_000L;
 
     static Generator of(Generator dequeues) {
         return new Drain(0, 0, 0, dequeues);
@@ -26,7 +26,7 @@ record Drain(int failures, long firstFailure, long lastFailure, Generator dequeu
 
     @Override
     public Next next(Context context) {
-        if (lastFailure - firstFailure >= PATIENCE_NANOS) {
+        if (lastFailure - firstFailure >= TIMEOUT_NANOS) {
             return Next.DONE;
         }
         if (failures >= FAILURES_WITHOUT_PAUSE && context.now() < lastFailure + PAUSE_NANOS) {

@@ -188,7 +188,7 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
 
     @Override
     public Set<String> answers() {
-        return Set.of(AtLeastOnce.NOTHING_CAME);
+        return Set.of(AtLeastOnce.NO_MESSAGE);
     }
 
     @Override

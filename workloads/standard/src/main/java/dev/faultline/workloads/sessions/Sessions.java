@@ -185,14 +185,14 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
 
     @Override
     public Checker checker(Options options) {
-        String asked = options.get(CONSISTENCY);
-        return asked.equals(CONVERGENCE)
+        String level = options.get(CONSISTENCY);
+        return level.equals(CONVERGENCE)
                 ? new AfterRecovery(ConvergenceChecker.of(CasRegister.ofNothing())
                         .keyBy(KeyBy.VALUE_TUPLE)
                         .allowingUnread(key -> UntouchedKeys.keyOf(List.of(key)) != null))
                 : ExtendedChecker.needing(
                                 SessionPromises.named(
-                                                asked,
+                                                level,
                                                 dev.faultline.checkers.model.Register.ofNothing(),
                                                 KeyBy.VALUE_TUPLE)
                                         .orElseThrow(),

@@ -67,7 +67,7 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
             "yes");
 
     private static final int ATTEMPTS = 5;
-    private static final Duration ATTEMPTS_APART = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** More clients than this, as an open loop has, would overload the system if each read the whole set. */
     private static final int MANY_CLIENTS = 64;
@@ -151,7 +151,7 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
     public Generator finalOperations(Shape shape, Options options) {
         Operation read = Operation.of("read");
         Generator reads = Demand.of(options) != Demand.ANY
-                ? untilOk(repeat(read).delay(ATTEMPTS_APART).limit(ATTEMPTS))
+                ? untilOk(repeat(read).delay(RETRY_DELAY).limit(ATTEMPTS))
                 : once(read);
         int readers = shape.clients() > MANY_CLIENTS ? Math.max(FEW_READERS, shape.nodes()) : shape.clients();
         Generator first = readers < shape.clients() ? reserve(readers, eachThread(reads), then()) : eachThread(reads);

@@ -16,13 +16,13 @@ import java.util.function.BiFunction;
  */
 record EnoughEvidence(Checker checker, BiFunction<History, Finding, Optional<String>> lack) implements FindingChecker {
     /** How often a run must have been in a situation that could reveal a violation. */
-    static final int LEAST = 10;
+    static final int COUNT_MIN = 10;
 
     /** @param what the situations that were counted, in the plural */
     static Optional<String> tooFew(long count, String what) {
-        return count >= LEAST
+        return count >= COUNT_MIN
                 ? Optional.empty()
-                : Optional.of("too few " + what + ": " + count + ", but a verdict needs " + LEAST
+                : Optional.of("too few " + what + ": " + count + ", but a verdict needs " + COUNT_MIN
                         + " (raise --time-limit, --rate or --concurrency)");
     }
 

@@ -73,8 +73,8 @@ public final class LongFork extends RowWorkload {
     @Override
     Completion perform(Transaction transaction, Invocation invocation) throws Exception {
         List<List<?>> done = new ArrayList<>();
-        for (Object asked : (List<?>) Objects.requireNonNull(invocation.value())) {
-            List<?> step = (List<?>) asked;
+        for (Object element : (List<?>) Objects.requireNonNull(invocation.value())) {
+            List<?> step = (List<?>) element;
             long key = (Long) step.get(1);
             if (WRITE.equals(step.get(0))) {
                 transaction.write(key, (Long) step.get(2));

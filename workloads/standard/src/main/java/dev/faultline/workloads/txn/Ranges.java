@@ -60,12 +60,12 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
 
     @Override
     public List<Option> options() {
-        String preset = Isolation.SERIALIZABLE.word();
+        String byDefault = Isolation.SERIALIZABLE.word();
         return List.of(
                 Option.oneOf(
                         StepTransactions.CONSISTENCY,
                         StepTransactions.LEVEL_MEANING,
-                        Stream.concat(Stream.of(preset), RangeChecker.levels().stream())
+                        Stream.concat(Stream.of(byDefault), RangeChecker.levels().stream())
                                 .distinct()
                                 .toArray(String[]::new)),
                 LostWrites.FINAL_READS);
@@ -132,8 +132,8 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
     @Override
     Completion perform(Transaction transaction, Invocation invocation) throws Exception {
         List<List<?>> done = new ArrayList<>();
-        for (Object asked : (List<?>) Objects.requireNonNull(invocation.value())) {
-            List<?> step = (List<?>) asked;
+        for (Object element : (List<?>) Objects.requireNonNull(invocation.value())) {
+            List<?> step = (List<?>) element;
             if (step.get(1) instanceof List<?> bounds) {
                 long from = (Long) bounds.get(0);
                 long to = (Long) bounds.get(1);

@@ -69,11 +69,11 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public final List<Option> options() {
-        String preset = Isolation.SERIALIZABLE.word();
+        String byDefault = Isolation.SERIALIZABLE.word();
         Option consistency = Option.oneOf(
                 CONSISTENCY,
                 LEVEL_MEANING,
-                Stream.concat(Stream.of(preset), Isolation.names().stream().filter(name -> !name.equals(preset)))
+                Stream.concat(Stream.of(byDefault), Isolation.names().stream().filter(name -> !name.equals(byDefault)))
                         .toArray(String[]::new));
         return Stream.concat(Replicas.options(consistency).stream(), StepTraffic.OPTIONS.stream())
                 .toList();
@@ -196,10 +196,10 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         if (!invocation.function().equals("txn") && !reads().contains(invocation.function())) {
             throw new IllegalArgumentException("no function " + invocation.function());
         }
-        List<?> asked = (List<?>) Objects.requireNonNull(invocation.value());
+        List<?> request = (List<?>) Objects.requireNonNull(invocation.value());
         return Completion.ok(transactions.transact(transaction -> {
             List<List<?>> done = new ArrayList<>();
-            for (Object step : asked) {
+            for (Object step : request) {
                 done.add(perform(transaction, (List<?>) step));
             }
             return done;

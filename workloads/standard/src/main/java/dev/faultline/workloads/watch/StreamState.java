@@ -87,11 +87,11 @@ record StreamState(List<Cursor> cursors, boolean slow, long limit, boolean broke
         return new Operation("watch", flagged(with(Map.of(), "watches", watches), "slow", slow));
     }
 
-    Operation poll(long most, boolean progress) {
+    Operation poll(long max, boolean progress) {
         List<?> state = cursors.stream()
                 .map(c -> c.compacted ? tuple(c.key, c.resumeAt, WatchCalls.COMPACTED) : tuple(c.key, c.resumeAt))
                 .toList();
-        Object request = with(with(Map.of(), "limit", most), "cursors", state);
+        Object request = with(with(Map.of(), "limit", max), "cursors", state);
         return new Operation("poll", flagged(flagged(request, "slow", slow), "progress", progress));
     }
 

@@ -53,8 +53,8 @@ public final class Watch implements Workload<Watches> {
 
     private static final int ENOUGH_WATCHERS = 9;
     private static final double COMPACTION_SECONDS = 2;
-    private static final Duration PACE = Duration.ofMillis(50);
-    private static final Duration TO_CATCH_UP = Duration.ofSeconds(20);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(20);
 
     @Override
     public List<Option> options() {
@@ -109,17 +109,17 @@ public final class Watch implements Workload<Watches> {
     /** A read from every node follows the final write, so that the watchers' time to catch up starts when their nodes have. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator writes = reserve(1, delay(PACE, repeat(writers(shape, options)::finalWrite)), then());
-        Generator read = untilOk(delay(PACE, repeat(Operation.of("read"))));
+        Generator writes = reserve(1, delay(INTERVAL, repeat(writers(shape, options)::finalWrite)), then());
+        Generator read = untilOk(delay(INTERVAL, repeat(Operation.of("read"))));
         Generator reads = reserve(shape.nodes(), eachThread(read), then());
-        Generator polls = delay(PACE, repeat(watchers(shape, options)::catchUp));
+        Generator polls = delay(INTERVAL, repeat(watchers(shape, options)::catchUp));
         LongFunction<Generator> rest = revision -> {
             Generator catchUp = untilOk(result -> StreamState.after(result).hasPassed(revision), polls);
             return phases(
-                    reads.timeLimit(TO_CATCH_UP),
-                    reserve(writing(shape), then(), eachThread(catchUp)).timeLimit(TO_CATCH_UP));
+                    reads.timeLimit(CATCH_UP_TIME),
+                    reserve(writing(shape), then(), eachThread(catchUp)).timeLimit(CATCH_UP_TIME));
         };
-        return phases(new AfterWrite(writes.timeLimit(TO_CATCH_UP), rest, false));
+        return phases(new AfterWrite(writes.timeLimit(CATCH_UP_TIME), rest, false));
     }
 
     private static Writers writers(Shape shape, Options options) {

@@ -50,8 +50,8 @@ public final class Windows implements Workload<WindowSums> {
     /** After this long without events, sums with a shorter lag include every event. */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
-    private static final Duration PACE = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public boolean runsOn(SystemUnderTest system) {
@@ -99,7 +99,7 @@ public final class Windows implements Workload<WindowSums> {
     }
 
     private static Generator patiently(Generator attempts) {
-        return attempts.delay(PACE).timeLimit(PATIENCE);
+        return attempts.delay(INTERVAL).timeLimit(TIMEOUT);
     }
 
     private static boolean hasCaughtUp(@Nullable Object sums) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the command of an action on one node, and then its proof, on a thread of its own. */
 final class Execution {
     private static final Logger LOG = LoggerFactory.getLogger(Execution.class);
-    private static final long PACE_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     /** How far an execution has come. */
     enum State {
@@ -134,7 +134,7 @@ final class Execution {
     private Attempt repeat(Action.Step step, BooleanSupplier again) throws InterruptedException {
         Attempt attempt = attempt(step);
         while (!attempt.ok() && again.getAsBoolean() && (action.stopsNode() || !lostProcess())) {
-            TimeUnit.MILLISECONDS.sleep(PACE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             attempt = attempt(step);
         }
         return attempt;
@@ -147,7 +147,7 @@ final class Execution {
             if (!waiting.getAsBoolean() || field.clock().nanos() >= deadline) {
                 return true;
             }
-            field.clock().pause(TimeUnit.MILLISECONDS.toNanos(PACE_MILLIS));
+            field.clock().pause(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
         return false;
     }

@@ -20,7 +20,7 @@ final class Expiry implements Injection {
 
     static final Duration LIFETIME = Duration.ofSeconds(3);
 
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Field field;
     private final List<Holder> holders;
@@ -37,7 +37,7 @@ final class Expiry implements Injection {
         try {
             field.cluster().each(holders, holder -> expiring.put(holder, holder.replace(end)));
             Await.until(
-                    field.clock(), LIFETIME, PACE, () -> field.clock().wall().isAfter(end));
+                    field.clock(), LIFETIME, POLL, () -> field.clock().wall().isAfter(end));
             field.cluster().each(holders, holder -> holder.requireExpired(expiring(holder), "at the start"));
             field.cluster().each(holders, Holder::resetConnections);
         } catch (RuntimeException e) {

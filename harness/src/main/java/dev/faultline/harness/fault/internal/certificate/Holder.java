@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /** A node whose certificate a fault replaces, and the measurements that were taken on it. */
 final class Holder {
 
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Field field;
     private final Node node;
@@ -100,7 +100,7 @@ final class Holder {
     private boolean expect(Issued issued, String outcome, String when, Predicate<Handshake> expected) {
         Preamble preamble = certificates.preamble(node.name());
         SortedMap<Integer, Handshake> last = new TreeMap<>();
-        Await.until(field.clock(), field.timeout(field.system().restartsWithin()), PACE, () -> {
+        Await.until(field.clock(), field.timeout(field.system().restartsWithin()), POLL, () -> {
             for (int port : ports) {
                 if (!last.containsKey(port) || !expected.test(last.get(port))) {
                     last.put(port, Handshake.with(node, port, preamble, certificates.client()));

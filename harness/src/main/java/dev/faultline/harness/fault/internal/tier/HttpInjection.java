@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** An active {@link HttpFault}, proved by the system's own requests that the proxies answered or held. */
 final class HttpInjection implements Injection {
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Field field;
     private final HttpFault fault;
@@ -53,7 +53,7 @@ final class HttpInjection implements Injection {
     @Override
     public Evidence evidence() {
         Await.until(
-                field.clock(), Duration.ofMillis(fault.latencyMillis() + 500L), PACE, () -> countAllDone() || hurry);
+                field.clock(), Duration.ofMillis(fault.latencyMillis() + 500L), POLL, () -> countAllDone() || hurry);
         Tally sum = Tally.sum(tallies.values());
         String effect = fault.status() > 0
                 ? "were answered with status " + fault.status() + " and did not reach the server"

@@ -145,9 +145,9 @@ final class HttpProxy {
     }
 
     private String send(String command) {
-        String talk = "exec 3<>/dev/tcp/127.0.0.1/" + CONTROL_PORT + " && echo \"fault $1\" >&3 && cat <&3";
+        String script = "exec 3<>/dev/tcp/127.0.0.1/" + CONTROL_PORT + " && echo \"fault $1\" >&3 && cat <&3";
         String answer = node.shell()
-                .exec("bash", "-c", talk, "sending a command to the HTTP proxy", command)
+                .exec("bash", "-c", script, "sending a command to the HTTP proxy", command)
                 .orThrow();
         if (!answer.startsWith("ok")) {
             throw new IllegalStateException("the HTTP proxy on " + node + " rejected \"" + command + "\": " + answer);

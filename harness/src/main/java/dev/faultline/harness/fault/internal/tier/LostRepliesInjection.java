@@ -30,9 +30,9 @@ final class LostRepliesInjection implements Injection {
     static final String WITHOUT_PROBES = "ct original proto-dst != " + set(ProxiedNetwork.TAKEN);
 
     /** A server retransmits after 200 ms. */
-    private static final Duration TO_CONFIRM = Duration.ofSeconds(1);
+    private static final Duration CONFIRM_TIME = Duration.ofSeconds(1);
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     /**
      * A connection has mark 1 while a request awaits its reply, and mark 2 once the reply was lost. The flags (RST and ACK) are
@@ -121,7 +121,7 @@ final class LostRepliesInjection implements Injection {
     public void heal() {
         if (tallies.isEmpty()) {
             field.cluster().each(links, link -> Nftables.flush(server(link), table(link), "replies"));
-            Await.until(field.clock(), TO_CONFIRM, PACE, this::countAllConfirmed);
+            Await.until(field.clock(), CONFIRM_TIME, POLL, this::countAllConfirmed);
         }
         field.cluster().each(links, link -> Nftables.remove(server(link), table(link)));
     }

@@ -27,7 +27,7 @@ final class ScaleKind extends TierKind {
     }
 
     static List<String> replicas(SystemUnderTest system) {
-        List<String> nodes = TierFaults.usualNodes(system);
+        List<String> nodes = TierFaults.defaultNodes(system);
         return nodes.stream()
                 .filter(node -> Scaling.replicasOf(node, nodes, system).size() > 1)
                 .toList();

@@ -29,7 +29,7 @@ final class ScalingInjection implements Injection {
     private final List<Node> replicas;
     private final List<Node> callers;
     private final Node changed;
-    private final Set<String> usual;
+    private final Set<String> initial;
     private final Set<String> current;
     private final boolean killed;
     private final long from;
@@ -46,8 +46,8 @@ final class ScalingInjection implements Injection {
                 .map(cluster::node)
                 .toList();
         this.callers = cluster.nodes();
-        this.usual = replicas.stream().map(Node::address).collect(Collectors.toSet());
-        this.current = new TreeSet<>(usual);
+        this.initial = replicas.stream().map(Node::address).collect(Collectors.toSet());
+        this.current = new TreeSet<>(initial);
         if (fault.out()) {
             // A Compose system assigns its services to node numbers in rotation.
             int number = Integer.parseInt(replicas.get(0).name().substring(1)) + callers.size();
@@ -134,7 +134,7 @@ final class ScalingInjection implements Injection {
                 field.clock(),
                 field.timeout(Duration.ofSeconds(5)),
                 Duration.ofMillis(200),
-                () -> isState(usual, !fault.out()));
+                () -> isState(initial, !fault.out()));
         Map<String, Object> measurements = new TreeMap<>(
                 Map.of("replica", changed.name(), "tookEffect", tookEffect, "undone", undone, "killed", killed));
         port.ifPresent(number -> measurements.put("port", number));
@@ -144,7 +144,7 @@ final class ScalingInjection implements Injection {
                 to,
                 "lookups of the service's name on the other nodes, and the replica's process and port",
                 "during the fault " + state(tookEffect, current, fault.out()) + "; after the heal "
-                        + state(undone, usual, !fault.out()) + caveat(),
+                        + state(undone, initial, !fault.out()) + caveat(),
                 measurements);
     }
 

@@ -29,10 +29,10 @@ public final class TierFaults {
 
     /** The kinds as they apply to the groups of this system. */
     public static List<FaultKind> of(SystemUnderTest system) {
-        return kinds(system.topology(usualNodes(system)), ScaleKind.replicas(system));
+        return kinds(system.topology(defaultNodes(system)), ScaleKind.replicas(system));
     }
 
-    static List<String> usualNodes(SystemUnderTest system) {
+    static List<String> defaultNodes(SystemUnderTest system) {
         return IntStream.rangeClosed(1, system.nodes().preset())
                 .mapToObj(number -> "n" + number)
                 .toList();

@@ -169,9 +169,9 @@ public final class Triggers implements AutoCloseable {
                     each.pausedUntil.put(node, now() + TRAP_REST_NANOS);
                     return false;
                 }
-                FileCall asked = each.trigger.fileCall().orElseThrow();
+                FileCall wanted = each.trigger.fileCall().orElseThrow();
                 Trigger again = new Trigger(
-                        new FileCall(asked.call(), asked.file(), asked.occurrence(), held.node(), false),
+                        new FileCall(wanted.call(), wanted.file(), wanted.occurrence(), held.node(), false),
                         Duration.ZERO,
                         1);
                 firing.get()

@@ -85,16 +85,16 @@ final class WaitTimes {
             changes.merge(span.first(), 1, Integer::sum);
             changes.merge(span.last() + 1, -1, Integer::sum);
         }
-        int[] most = new int[steps.count()];
+        int[] max = new int[steps.count()];
         int waiting = 0;
         long since = 0;
         for (Map.Entry<Long, Integer> change : changes.entrySet()) {
             for (int step = steps.of(since); step <= steps.of(change.getKey() - 1); step++) {
-                most[step] = Math.max(most[step], waiting);
+                max[step] = Math.max(max[step], waiting);
             }
             waiting += change.getValue();
             since = change.getKey();
         }
-        return Arrays.stream(most).boxed().toList();
+        return Arrays.stream(max).boxed().toList();
     }
 }

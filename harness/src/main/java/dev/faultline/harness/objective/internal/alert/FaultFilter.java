@@ -16,9 +16,9 @@ public record FaultFilter(String text, String kind, String shape, String target,
     static FaultFilter parse(String text) {
         String[] aimed = text.split("@", 2);
         String[] shaped = aimed[0].split(":", 2);
-        String whom = aimed.length == 1 ? "" : aimed[1];
-        String target = whom.replaceFirst("(^|:)leader$", "");
-        return new FaultFilter(text, shaped[0], shaped.length == 1 ? "" : shaped[1], target, !target.equals(whom));
+        String aim = aimed.length == 1 ? "" : aimed[1];
+        String target = aim.replaceFirst("(^|:)leader$", "");
+        return new FaultFilter(text, shaped[0], shaped.length == 1 ? "" : shaped[1], target, !target.equals(aim));
     }
 
     /** Whether the name is that of the node, of its service or of its group. */

@@ -57,14 +57,14 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
                     .sorted(Comparator.comparingLong(alert -> fired(alert).by()))
                     .toList();
             Optional<Alert> raised =
-                    firing.stream().filter(alert -> doubt(alert).isEmpty()).findFirst();
+                    firing.stream().filter(alert -> whyUnknown(alert).isEmpty()).findFirst();
             if (raised.isPresent()) {
                 long took = Math.max(0, fired(raised.get()).by() - fault.began());
                 return Measured.of((double) took, name(fault) + " raised " + objective.alert + " after " + print(took));
             }
             return firing.isEmpty()
                     ? missed()
-                    : Measured.gap(doubt(firing.get(0)).orElseThrow());
+                    : Measured.gap(whyUnknown(firing.get(0)).orElseThrow());
         }
 
         /** The alerts of that name that were active at some time between the fault's first command and the deadline. */
@@ -77,7 +77,7 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
         }
 
         /** Why an alert that fired does not show that the fault met the bound. */
-        private Optional<String> doubt(Alert alert) {
+        private Optional<String> whyUnknown(Alert alert) {
             long from = alert.active().by();
             long to = fired(alert).by();
             // An inverted rule, such as up == 1, clears during the fault and fires again after the heal.

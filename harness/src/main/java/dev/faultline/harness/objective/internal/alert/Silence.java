@@ -54,7 +54,7 @@ public record Silence(long bound) implements AlertObjective {
             Optional<Long> recovered = recoveryTime(episode, metrics).map(took -> healed + took);
             Period period = new Period(figures, episode.title(), firstFault, recovered.orElse(healed), bound, end);
             if (recovered.isPresent()) {
-                period.aroundBursts().forEach(calm -> periods.add(calm.measure(fired)));
+                period.aroundBursts().forEach(quiet -> periods.add(quiet.measure(fired)));
             } else {
                 periods.add(period.leftOver(fired));
             }
@@ -141,9 +141,9 @@ public record Silence(long bound) implements AlertObjective {
             if (end - start() < toNotice) {
                 return leftOver(all);
             }
-            Optional<String> doubt = doubt(fired);
-            if (doubt.isPresent()) {
-                return Measured.gap("after the recovery from " + cause + ", " + doubt.get());
+            Optional<String> whyUnknown = whyUnknown(fired);
+            if (whyUnknown.isPresent()) {
+                return Measured.gap("after the recovery from " + cause + ", " + whyUnknown.get());
             }
             long took = fired.stream().mapToLong(this::clearedBy).reduce(recovered, Math::max) - recovered;
             return Measured.of(
@@ -165,7 +165,7 @@ public record Silence(long bound) implements AlertObjective {
                                     && gap.to() >= to);
         }
 
-        private Optional<String> doubt(List<Alert> fired) {
+        private Optional<String> whyUnknown(List<Alert> fired) {
             if (figures.observedUntil() < end) {
                 return Optional.of("Prometheus was not watched until the end");
             }

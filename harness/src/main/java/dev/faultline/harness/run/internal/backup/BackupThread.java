@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 /** Takes the backup while the load runs. A fault may break an attempt, so it is repeated until the load ends. */
 public final class BackupThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupThread.class);
-    private static final Duration ATTEMPTS_APART = Duration.ofSeconds(1);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
     private final long origin;
@@ -48,7 +48,7 @@ public final class BackupThread implements AutoCloseable {
 
     private Result take(Duration at, Duration limit) throws InterruptedException {
         while (plannedTime() < at.toNanos()) {
-            pause(Collections.max(List.of(PACE, at.minusNanos(plannedTime()))));
+            pause(Collections.max(List.of(POLL, at.minusNanos(plannedTime()))));
         }
         String firstFailure = "";
         for (int attempt = 1; ; attempt++) {
@@ -62,12 +62,12 @@ public final class BackupThread implements AutoCloseable {
                 LOG.info("attempt {} at the backup failed: {}", attempt, Messages.of(e));
                 firstFailure = attempt == 1 ? Messages.of(e) : firstFailure;
                 // A command that timed out may still be writing the files that another attempt would write.
-                if (e instanceof TimeoutException || plannedTime() + ATTEMPTS_APART.toNanos() >= limit.toNanos()) {
+                if (e instanceof TimeoutException || plannedTime() + RETRY_DELAY.toNanos() >= limit.toNanos()) {
                     String count = attempt == 1 ? "" : " " + attempt + " times, at first with";
                     throw new IllegalStateException("the backup failed" + count + ": " + firstFailure, e);
                 }
             }
-            pause(ATTEMPTS_APART);
+            pause(RETRY_DELAY);
         }
     }
 
@@ -96,7 +96,7 @@ public final class BackupThread implements AutoCloseable {
             if (stopped.getAsBoolean()) {
                 throw new IllegalStateException("the run was stopped before the backup ended");
             }
-            pause(PACE);
+            pause(POLL);
         }
         try {
             return task.get();

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Stops the system and destroys its data on every node. This is the only code that does so. */
 public final class Destruction {
-    private static final Duration TO_DELETE = Timeouts.scaled(Duration.ofMinutes(2));
+    private static final Duration DELETE_TIMEOUT = Timeouts.scaled(Duration.ofMinutes(2));
     /** The directory itself stays, because a disk that can fail may be mounted there. */
     private static final String EMPTY = "[ ! -d \"$1\" ] || find \"$1\" -mindepth 1 -delete";
 
@@ -35,7 +35,7 @@ public final class Destruction {
         HasBackups system = (HasBackups) field.system();
         List<String> command = List.of("sh", "-c", EMPTY, "deleting the data", system.dataDirectory());
         field.cluster()
-                .each(nodes, node -> node.shell().exec(TO_DELETE, command).orThrow());
+                .each(nodes, node -> node.shell().exec(DELETE_TIMEOUT, command).orThrow());
         system.dataDestroyed(field.cluster());
     }
 

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the workload's whole state on every node that clients connect to, until the answers have settled. */
 public final class StateReader {
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration POLL = Duration.ofMillis(250);
     /** How long a node gets to catch up, and a restore that goes on in the background may stall. Some standbys never answer. */
-    private static final Duration TO_CATCH_UP = Duration.ofSeconds(5);
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(5);
 
     private final List<Node> nodes;
     private final Connector connector;
@@ -86,7 +86,7 @@ public final class StateReader {
     public List<String> requireEmpty(boolean mayRefill) {
         Round round = until(now -> {
             boolean hasData = !now.states().keySet().stream().allMatch(checker::isBlank);
-            boolean settled = (now.errors().isEmpty() && !mayRefill) || hasLasted(now, TO_CATCH_UP);
+            boolean settled = (now.errors().isEmpty() && !mayRefill) || hasLasted(now, CATCH_UP_TIME);
             return hasData || (settled && !now.states().isEmpty());
         });
         if (round.states().isEmpty()) {
@@ -112,12 +112,12 @@ public final class StateReader {
      */
     public Round restored(int required) {
         Round round = until(
-                now -> now.answered().size() >= required && now.states().size() == 1 && hasLasted(now, TO_CATCH_UP));
+                now -> now.answered().size() >= required && now.states().size() == 1 && hasLasted(now, CATCH_UP_TIME));
         if (round.answered().size() < required) {
             throw new IllegalStateException(
                     "reads failed after the restore: " + round.errors().get(0));
         }
-        if (!hasLasted(round, TO_CATCH_UP)) {
+        if (!hasLasted(round, CATCH_UP_TIME)) {
             throw new IllegalStateException("the restored state was still changing after " + Durations.compact(limit)
                     + "; raise --recovery-time");
         }
@@ -129,10 +129,10 @@ public final class StateReader {
     }
 
     private Round until(Predicate<Round> settled) {
-        long deadline = clock.nanos() + limit.plus(TO_CATCH_UP).toNanos();
+        long deadline = clock.nanos() + limit.plus(CATCH_UP_TIME).toNanos();
         Round round = read();
         while (!settled.test(round) && clock.nanos() < deadline) {
-            clock.pause(PACE.toNanos());
+            clock.pause(POLL.toNanos());
             if (stopped.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("the run was stopped before the restore ended");
             }

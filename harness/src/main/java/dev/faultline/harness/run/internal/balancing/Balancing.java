@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Computes the figures of load balancing from the stored counts of requests. */
 public final class Balancing {
     /** A replica has its share back when it gets this part of it. */
-    private static final double MOST = 0.8;
+    private static final double DOMINANT = 0.8;
 
     /** It has lost its share again when it gets less than this part, which chance alone rarely causes. */
     private static final double LOST = 0.4;
@@ -123,9 +123,9 @@ public final class Balancing {
      */
     private @Nullable Long refusedFor(String node, long began, long heal) {
         long firstFault = faults.get(0).injectStart();
-        List<RequestCount> usual = to(node, between(0, firstFault));
-        long requests = sum(usual, RequestCount::requests);
-        long checks = sum(usual, RequestCount::checks);
+        List<RequestCount> baseline = to(node, between(0, firstFault));
+        long requests = sum(baseline, RequestCount::requests);
+        long checks = sum(baseline, RequestCount::checks);
         if (requests < Math.max(SAMPLE, 2 * checks)) {
             return null;
         }
@@ -151,7 +151,7 @@ public final class Balancing {
         if (sum(to(node, before), RequestCount::requests) < SAMPLE) {
             return null;
         }
-        double usual = share(node, before);
+        double baseline = share(node, before);
         long next = faults.stream()
                 .mapToLong(Window::injectStart)
                 .filter(start -> start > heal)
@@ -165,16 +165,16 @@ public final class Balancing {
             }
             int end = first;
             long all = 0;
-            while (end < after.size() && all * usual < SAMPLE) {
+            while (end < after.size() && all * baseline < SAMPLE) {
                 all += after.get(end++).requests();
             }
-            if (all * usual < SAMPLE) {
+            if (all * baseline < SAMPLE) {
                 break;
             }
-            double part = share(node, after.subList(first, end)) / usual;
+            double part = share(node, after.subList(first, end)) / baseline;
             if (part < LOST) {
                 back = null;
-            } else if (back == null && part >= MOST && start.node().equals(node) && start.requests() > 0) {
+            } else if (back == null && part >= DOMINANT && start.node().equals(node) && start.requests() > 0) {
                 back = start.at() + STEP_NANOS - heal;
             }
         }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberProber implements Participant {
     private static final String PROGRAM = "/run/faultline/repeat.pl";
     private static final int REQUESTS_PER_ROUND = 50;
-    private static final Duration TO_REPLY = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
 
     private final Test test;
     private final RequestCounter counter;
@@ -135,7 +135,7 @@ public final class MemberProber implements Participant {
     private List<Integer> send(RouteTraffic traffic, String node, int times) {
         Shell shell = field().cluster().node(traffic.caller()).shell();
         String address = field().cluster().node(node).address();
-        long seconds = TO_REPLY.plus(test.opTimeout()).toSeconds();
+        long seconds = REPLY_TIMEOUT.plus(test.opTimeout()).toSeconds();
         List<String> command =
                 List.of("perl", PROGRAM, traffic.requestFile(), address, traffic.port(), "" + times, "" + seconds);
         try {

@@ -36,8 +36,8 @@ public record DataCapture(SystemUnderTest system, RunFolder folder, Clock clock)
     public static final String SUFFIX = "-data.tar.gz";
 
     private static final String ON_NODE = "/var/tmp/faultline-data.tar.gz";
-    private static final Duration TO_EXIT = Timeouts.seconds(10);
-    private static final Duration TO_COPY = Timeouts.seconds(60);
+    private static final Duration EXIT_TIMEOUT = Timeouts.seconds(10);
+    private static final Duration COPY_TIMEOUT = Timeouts.seconds(60);
 
     @Override
     public void beforeTearDown(Cluster cluster) {
@@ -82,21 +82,21 @@ public record DataCapture(SystemUnderTest system, RunFolder folder, Clock clock)
         // The last attempt to start may still be changing the files.
         Await.until(
                 clock,
-                TO_EXIT,
+                EXIT_TIMEOUT,
                 Duration.ofMillis(100),
                 () -> system.process(node).isEmpty());
         long bytesMax = (long) MEBIBYTES_MAX << 20;
         Optional<InputStream> exported =
                 cluster instanceof ContainerData containers ? containers.exportData(node) : Optional.empty();
         if (exported.isPresent()) {
-            long deadline = clock.nanos() + TO_COPY.toNanos();
+            long deadline = clock.nanos() + COPY_TIMEOUT.toNanos();
             try (InputStream tar = exported.get();
                     OutputStream out = new GZIPOutputStream(Files.newOutputStream(file), 1 << 16)) {
                 for (byte[] part = tar.readNBytes(1 << 20);
                         part.length > 0 && Files.size(file) <= bytesMax;
                         part = tar.readNBytes(1 << 20)) {
                     if (clock.nanos() > deadline) {
-                        throw new IOException("the copy did not finish within " + TO_COPY.toSeconds() + " s");
+                        throw new IOException("the copy did not finish within " + COPY_TIMEOUT.toSeconds() + " s");
                     }
                     out.write(part);
                 }
@@ -109,7 +109,7 @@ public record DataCapture(SystemUnderTest system, RunFolder folder, Clock clock)
                 "set -o pipefail; tar -C \"$1\" --numeric-owner --xattrs --exclude=.faultline-probe -c . | gzip -1 | head -c $2 > $3";
         Shell.Result packed = node.shell()
                 .exec(
-                        TO_COPY,
+                        COPY_TIMEOUT,
                         List.of(
                                 "bash",
                                 "-c",

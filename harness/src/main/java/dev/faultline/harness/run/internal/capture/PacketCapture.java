@@ -32,8 +32,8 @@ public final class PacketCapture implements Participant {
     private static final String PROGRAM = "/run/faultline/capture.pl";
     private static final String FILE = "/var/log/faultline/capture.pcap";
     private static final String LOG = "/var/log/faultline/capture.log";
-    private static final Duration PATIENCE = Timeouts.seconds(20);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Timeouts.seconds(20);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final RunFolder folder;
     private final Consumer<String> notes;
@@ -62,7 +62,7 @@ public final class PacketCapture implements Participant {
             Shell shell = node.shell();
             shell.upload(program, PROGRAM, 0644);
             long pid = shell.daemon(LOG, command);
-            Await.until(clock, PATIENCE, PACE, () -> exists(shell, FILE + ".new") || !runs(shell, pid));
+            Await.until(clock, TIMEOUT, POLL, () -> exists(shell, FILE + ".new") || !runs(shell, pid));
             if (!exists(shell, FILE + ".new")) {
                 throw new IllegalStateException("--capture: " + node + " cannot record packets: " + log(shell));
             }
@@ -85,7 +85,7 @@ public final class PacketCapture implements Participant {
         String note;
         try {
             shell.exec("/bin/kill", Long.toString(pid));
-            Await.until(clock, PATIENCE, PACE, () -> !runs(shell, pid));
+            Await.until(clock, TIMEOUT, POLL, () -> !runs(shell, pid));
             note = log(shell);
             if (exists(shell, FILE)) {
                 createPrivate(Objects.requireNonNull(file.getParent()));

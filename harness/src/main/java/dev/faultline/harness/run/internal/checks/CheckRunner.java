@@ -53,7 +53,7 @@ public final class CheckRunner implements Participant {
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** A service may still be creating its tables when its port opens. */
-    private static final Duration TO_BECOME_USABLE = Duration.ofSeconds(10);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Test test;
     private final RunFolder folder;
@@ -135,7 +135,7 @@ public final class CheckRunner implements Participant {
     @Override
     public void beforeLoad(Field ready) {
         field = ready;
-        Duration limit = Collections.min(List.of(TO_BECOME_USABLE, test.recoveryTime()));
+        Duration limit = Collections.min(List.of(READY_TIMEOUT, test.recoveryTime()));
         for (NamedCheck check : checks) {
             Attempt attempt = repeat(check, limit, answer -> isUsable(check, answer));
             Answer answer = attempt.answer();

@@ -25,7 +25,7 @@ final class LoadAssertions implements Participant {
     private static final int WARM_CALLS = 100;
 
     /** During an outage every call may fail its assertion, so only one is stored in this time. */
-    private static final long APART_NANOS = 100_000_000;
+    private static final long INTERVAL_NANOS = 100_000_000;
 
     private static final int DEPTH_MAX = 10;
 
@@ -33,7 +33,7 @@ final class LoadAssertions implements Participant {
     private final Consumer<CheckRecord> results;
     private @Nullable LongSupplier time;
     private long returned;
-    private long storedAt = -APART_NANOS;
+    private long storedAt = -INTERVAL_NANOS;
 
     /** @param strict whether they count always, or only outside the warm-up, faults and their recovery */
     LoadAssertions(boolean strict, Consumer<CheckRecord> results) {
@@ -85,7 +85,7 @@ final class LoadAssertions implements Participant {
     }
 
     private synchronized void store(Invocation call, Throwable failure) {
-        if (time == null || time.getAsLong() - storedAt < APART_NANOS) {
+        if (time == null || time.getAsLong() - storedAt < INTERVAL_NANOS) {
             return;
         }
         storedAt = time.getAsLong();

@@ -43,14 +43,14 @@ final class RepeatedCommand {
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedCommand.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration UNLIMITED = Duration.ofDays(365);
-    private static final Duration TO_EXIT = Duration.ofSeconds(3);
-    private static final Duration TO_STOP = Duration.ofSeconds(30);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     /** A command that only ever exits with an error counts as working once it has run for at least this long. */
     private static final Duration SURVIVAL = Duration.ofSeconds(5);
 
     /** The first fault waits this long for a first run to end, so that the next entry node can be tried. */
-    private static final Duration TO_TRY = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int LOG_CHARS_MAX = 1 << 20;
     private static final int NOT_EXECUTABLE = 126;
@@ -142,8 +142,8 @@ final class RepeatedCommand {
                 if (passedAgain.contains(node) && !passedAgain.containsAll(rotation.used())) {
                     continue;
                 }
-                boolean trial = rotation.passedOnlyElsewhere(node);
-                Shell.Result result = runOnce(node, trial ? trialLimit() : UNLIMITED);
+                boolean probing = rotation.passedOnlyElsewhere(node);
+                Shell.Result result = runOnce(node, probing ? probeTimeout() : UNLIMITED);
                 keep(result, stopping ? "was stopped" : "exited with code " + result.exit());
                 if (stopping) {
                     return;
@@ -153,7 +153,7 @@ final class RepeatedCommand {
                 }
                 long now = field.clock().nanos();
                 rotation.ended(node, result.ok(), now - startedAt + PAUSE.toNanos());
-                if (result.ok() || !trial) {
+                if (result.ok() || !probing) {
                     runs.add(new Run(startedAt, now, result.ok(), result.summary(UNLIMITED)));
                     unrunnable = result.exit() == NOT_EXECUTABLE || result.exit() == NOT_FOUND;
                 }
@@ -171,8 +171,8 @@ final class RepeatedCommand {
         }
     }
 
-    private Duration trialLimit() {
-        return TO_TRY.plusNanos(2 * longestRun());
+    private Duration probeTimeout() {
+        return PROBE_TIMEOUT.plusNanos(2 * longestRun());
     }
 
     private long longestRun() {
@@ -213,7 +213,7 @@ final class RepeatedCommand {
     boolean hasTriedAllNodes() {
         return meters.size() == 1
                 || entry().stream().allMatch(rotation::hasTried)
-                || (runs.isEmpty() && field.clock().nanos() - startedAt > TO_TRY.toNanos());
+                || (runs.isEmpty() && field.clock().nanos() - startedAt > PROBE_TIMEOUT.toNanos());
     }
 
     /** Names the entry nodes that got none of this load, or on which it never passed. */
@@ -265,7 +265,7 @@ final class RepeatedCommand {
         if (ending == Ending.STOPPED && !stopped.getAsBoolean()) {
             entry().forEach(node -> Objects.requireNonNull(meters.get(node)).cutOff());
             // A command that waits this long for the entry would not have passed on a broken system either.
-            Duration limit = recoveryTime.plus(trialLimit());
+            Duration limit = recoveryTime.plus(probeTimeout());
             FutureTask<Shell.Result> cutOff = new FutureTask<>(() -> {
                 Shell.Result result = runOnce(rotation.next(false), limit);
                 keep(result, "exited with code " + result.exit() + " while the entry was cut off on purpose");
@@ -276,7 +276,8 @@ final class RepeatedCommand {
             });
             thread = Daemons.create("faultline-own-load", cutOff);
             thread.start();
-            Await.until(field.clock(), limit.plus(TO_STOP), PAUSE, () -> cutOff.isDone() || stopped.getAsBoolean());
+            Await.until(
+                    field.clock(), limit.plus(STOP_TIMEOUT), PAUSE, () -> cutOff.isDone() || stopped.getAsBoolean());
         }
     }
 
@@ -295,10 +296,10 @@ final class RepeatedCommand {
             if (!command.service().isEmpty()) {
                 // An interrupt would lose the output of a command in a container.
                 command.killLeftovers(field.cluster());
-                thread.join(TO_EXIT.toMillis());
+                thread.join(EXIT_TIMEOUT.toMillis());
             }
             thread.interrupt();
-            thread.join(TO_STOP.toMillis());
+            thread.join(STOP_TIMEOUT.toMillis());
             TextFiles.write(log, output.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

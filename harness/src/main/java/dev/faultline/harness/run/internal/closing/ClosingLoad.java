@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClosingLoad implements Generator {
     /** How long the load goes on only because a kind was rarely sent. */
-    private static final long PATIENCE_NANOS = 1_500_000_000;
+    private static final long GRACE_NANOS = 1_500_000_000;
 
     /** For this long, the closing load may exceed the rate at which the load began, so that a healthy run ends soon. */
     private static final long FAST_NANOS = 5_000_000_000L;
@@ -33,9 +33,9 @@ public final class ClosingLoad implements Generator {
 
     private final ServiceTally tally;
     private final DecisionLog decisions;
-    private final DoubleSupplier usualRate;
+    private final DoubleSupplier baseRate;
     private final double fastRate;
-    private final long calmFrom;
+    private final long quietFrom;
 
     private final FaultTimes faults;
     private final long recoveryNanos;
@@ -59,7 +59,7 @@ public final class ClosingLoad implements Generator {
 
     /**
      * @param operations those of the workload, without a pace
-     * @param usualRate the rate at which the load began, unless it was lowered
+     * @param baseRate the rate at which the load began, unless it was lowered
      * @param fastRate the rate that the system may get for a moment, if that is higher
      */
     public ClosingLoad(
@@ -67,17 +67,17 @@ public final class ClosingLoad implements Generator {
             DecisionLog decisions,
             Generator operations,
             Workload.Shape shape,
-            DoubleSupplier usualRate,
+            DoubleSupplier baseRate,
             double fastRate,
             FaultTimes faults,
             Duration recoveryTime) {
         this.tally = tally;
         this.decisions = decisions;
         this.operations = operations;
-        this.usualRate = usualRate;
+        this.baseRate = baseRate;
         this.fastRate = fastRate;
         // Until a fault comes, the first quarter of the run shows how the system usually serves.
-        this.calmFrom = shape.timeLimit().toNanos() / 4;
+        this.quietFrom = shape.timeLimit().toNanos() / 4;
         this.faults = faults;
         this.recoveryNanos = recoveryTime.toNanos();
         this.latestOfThread = new Attempt[shape.clients()];
@@ -121,12 +121,12 @@ public final class ClosingLoad implements Generator {
                 return;
             }
             attempts.remove();
-            tally.add(oldest, faults.firstBegan().orElse(calmFrom), healedAt());
+            tally.add(oldest, faults.firstBegan().orElse(quietFrom), healedAt());
         }
     }
 
     private long healedAt() {
-        return faults.firstBegan().isPresent() ? faults.lastHealed() : calmFrom;
+        return faults.firstBegan().isPresent() ? faults.lastHealed() : quietFrom;
     }
 
     /**
@@ -154,7 +154,7 @@ public final class ClosingLoad implements Generator {
     /** Starts the closing load. It gets a little time even if the wait for recovery has used up the recovery time. */
     public Generator start(long now) {
         began = now;
-        deadline = Math.max(deadline, now + PATIENCE_NANOS);
+        deadline = Math.max(deadline, now + GRACE_NANOS);
         return this;
     }
 
@@ -162,17 +162,17 @@ public final class ClosingLoad implements Generator {
     public Next next(Context context) {
         long now = context.now();
         tally.closing(now);
-        boolean patient = now - began < PATIENCE_NANOS;
+        boolean patient = now - began < GRACE_NANOS;
         boolean awaits = !exhausted && now < deadline && !tally.awaited(patient).isEmpty();
         if (exhausted || !decisions.decide("closing load goes on", now, awaits)) {
             // The operations that are still open may fail, and the load then goes on.
             return context.free().equals(context.all()) ? Next.DONE : Next.awaitingCompletion(this);
         }
-        long lookAgain = Math.max(
+        long nextPoll = Math.max(
                 now + 1,
-                decisions.decide("closing load looks again at", now, patient ? began + PATIENCE_NANOS : deadline));
+                decisions.decide("closing load looks again at", now, patient ? began + GRACE_NANOS : deadline));
         if (now < due) {
-            return new Next.Pending(this, Math.min(due, lookAgain));
+            return new Next.Pending(this, Math.min(due, nextPoll));
         }
         Next next = operations.next(context);
         if (next instanceof Next.Ready ready) {
@@ -183,7 +183,7 @@ public final class ClosingLoad implements Generator {
         }
         if (next instanceof Next.Pending pending) {
             operations = pending.waiting();
-            return new Next.Pending(this, Math.min(pending.askAgainNanos(), lookAgain));
+            return new Next.Pending(this, Math.min(pending.askAgainNanos(), nextPoll));
         }
         exhausted = true;
         return next(context);
@@ -192,7 +192,7 @@ public final class ClosingLoad implements Generator {
     /** Clients stay idle half of the time. Otherwise those whose node refuses at once would get most of the attempts. */
     private double rate(long now) {
         double fast = now - began < FAST_NANOS ? latestOfThread.length / (2 * tally.usualLatency()) : 0;
-        return Math.min(RATE_MAX, Math.max(usualRate.getAsDouble(), Math.min(fastRate, Math.max(1, fast))));
+        return Math.min(RATE_MAX, Math.max(baseRate.getAsDouble(), Math.min(fastRate, Math.max(1, fast))));
     }
 
     @Override

@@ -18,14 +18,14 @@ public final class ConflictSeries {
     private long length;
     private String lastError = "";
     private boolean succeeded;
-    private boolean succeededLately;
+    private boolean recentSuccess;
 
     /** @param runningOut whether the closing load has used half of its time */
     public void add(Operation operation, boolean runningOut) {
         if (operation.isOk()) {
             length = 0;
             succeeded = true;
-            succeededLately |= runningOut;
+            recentSuccess |= runningOut;
         } else if (Reply.to(operation, Set.of()) == Reply.ANSWERED) {
             // The workload's own answers are left out, because a denial or an empty queue needs no winner.
             length++;
@@ -39,7 +39,7 @@ public final class ConflictSeries {
 
     /** Under heavy contention, a closing load that ran out for another reason may end in a long series by chance. */
     public boolean isStuck() {
-        return awaitsSuccess() && length >= STUCK_MIN && !succeededLately;
+        return awaitsSuccess() && length >= STUCK_MIN && !recentSuccess;
     }
 
     public long length() {

@@ -93,17 +93,17 @@ public final class KindReplies {
      * @param successes {@link #servedInARow} of a node, over all kinds of request
      */
     public boolean needsMore(long now, ToLongFunction<String> successes) {
-        ToLongFunction<NodeReplies> calm = node -> now - lastFailure.getOrDefault(node.node, 0L);
-        Predicate<NodeReplies> waitedLong = node -> calm.applyAsLong(node) >= LONG_WAIT_NANOS;
-        Predicate<NodeReplies> waitedEnough = waitedLong.or(node -> calm.applyAsLong(node) < SHORT_WAIT_NANOS
+        ToLongFunction<NodeReplies> sinceFailure = node -> now - lastFailure.getOrDefault(node.node, 0L);
+        Predicate<NodeReplies> waitedLong = node -> sinceFailure.applyAsLong(node) >= LONG_WAIT_NANOS;
+        Predicate<NodeReplies> waitedEnough = waitedLong.or(node -> sinceFailure.applyAsLong(node) < SHORT_WAIT_NANOS
                 ? node.relapses() == 0 && successes.applyAsLong(node.node) >= MANY
                 : successes.applyAsLong(node.node) >= SOME);
-        Predicate<NodeReplies> unasked = node -> node.all().sent() == 0 && waitedEnough.test(node);
-        boolean decided = nodes.values().stream().allMatch(unasked)
+        Predicate<NodeReplies> unused = node -> node.all().sent() == 0 && waitedEnough.test(node);
+        boolean decided = nodes.values().stream().allMatch(unused)
                 || ReturnToService.areEnough(
                         nodes.values(),
                         node -> node.surelyServes() || (node.probablyServes() && waitedEnough.test(node)),
-                        unasked.or(waitedLong.and(NodeReplies::hasFewFailures)));
+                        unused.or(waitedLong.and(NodeReplies::hasFewFailures)));
         return !decided || conflicts.awaitsSuccess();
     }
 

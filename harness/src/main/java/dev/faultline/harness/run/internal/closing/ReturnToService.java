@@ -48,16 +48,17 @@ public final class ReturnToService {
             return kind.withResult(State.NOT_SERVED, new Attempts(0, counts.conflicts()), kind.lastError(), List.of());
         }
         List<NodeReplies> nodes = replies(kind);
-        List<NodeReplies> asked =
+        List<NodeReplies> queried =
                 nodes.stream().filter(node -> node.all().sent() > 0).toList();
-        Attempts all = asked.stream().map(NodeReplies::all).reduce(Attempts.NONE, Attempts::plus);
-        if (asked.isEmpty()) {
+        Attempts all = queried.stream().map(NodeReplies::all).reduce(Attempts.NONE, Attempts::plus);
+        if (queried.isEmpty()) {
             return kind.withResult(State.NOT_SENT, all, null, List.of());
         }
         boolean served = !counts.late() && areEnough(nodes, this::serves, NodeReplies::hasFewFailures);
-        List<NodeReplies> failing = asked.stream().filter(node -> !serves(node)).toList();
+        List<NodeReplies> failing =
+                queried.stream().filter(node -> !serves(node)).toList();
         // The error of a node that serves some requests says more than the refusal of a follower.
-        String error = (failing.isEmpty() ? asked : failing)
+        String error = (failing.isEmpty() ? queried : failing)
                 .stream()
                         .sorted(Comparator.comparingLong(
                                 node -> -node.whileFailing().served()))
@@ -73,7 +74,7 @@ public final class ReturnToService {
                         .reduce(Attempts::plus)
                         .orElse(all),
                 error,
-                failing.size() < asked.size()
+                failing.size() < queried.size()
                         ? failing.stream().map(node -> node.node).toList()
                         : List.of());
     }

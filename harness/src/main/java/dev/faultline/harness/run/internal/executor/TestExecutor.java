@@ -38,7 +38,7 @@ public final class TestExecutor {
     private final Supervision supervision;
     private final Runner runner;
     private Judge judge;
-    private Runnable beforeJudging = () -> {};
+    private Runnable beforeCheck = () -> {};
     private @Nullable Path results;
     private Runnable writeRest = () -> {};
 
@@ -92,13 +92,13 @@ public final class TestExecutor {
 
     /** Lets the caller complete the stored files after the run and before they are checked. */
     public void beforeJudging(Runnable action) {
-        beforeJudging = action;
+        beforeCheck = action;
     }
 
     /** Runs the test, and checks nothing. */
     public void record() throws InterruptedException {
         supervision.execute(runner::run, runner::isStopped, progress);
-        beforeJudging.run();
+        beforeCheck.run();
     }
 
     /** Runs and checks the test, but writes no report. */

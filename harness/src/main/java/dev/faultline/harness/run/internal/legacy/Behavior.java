@@ -36,8 +36,8 @@ public final class Behavior {
 
     /** The behavior of the release that a stored run repeats, or else of the one that made it. */
     public static Behavior of(TestRecord run) {
-        String madeBy = String.valueOf(run.faultline()).replaceFirst("^(\\d+\\.\\d+)\\..*", "$1");
-        return new Behavior(run.options().getOrDefault(OPTION.name(), madeBy));
+        String release = String.valueOf(run.faultline()).replaceFirst("^(\\d+\\.\\d+)\\..*", "$1");
+        return new Behavior(run.options().getOrDefault(OPTION.name(), release));
     }
 
     private boolean isAfter(String other) {

@@ -29,7 +29,7 @@ final class HalfShare {
 
     private Attempts before = Attempts.NONE;
     private Attempts sinceHeal = Attempts.NONE;
-    private Attempts lately = Attempts.NONE;
+    private Attempts recent = Attempts.NONE;
     private double deficit;
     private boolean fellBehind;
     private boolean returned;
@@ -49,7 +49,7 @@ final class HalfShare {
     /** Forgets the attempts after an earlier heal. */
     void healed() {
         sinceHeal = Attempts.NONE;
-        lately = Attempts.NONE;
+        recent = Attempts.NONE;
         deficit = 0;
         fellBehind = false;
         returned = false;
@@ -67,7 +67,7 @@ final class HalfShare {
         double required = (double) before.served() / (double) (before.sent() + ASSUMED_FAILURES) / 2;
         deficit = Math.max(0, Math.min(DEFICIT_MAX, deficit + required - (served ? 1 : 0)));
         sinceHeal = sinceHeal.plus(served);
-        lately = deficit == 0 ? Attempts.NONE : lately.plus(served);
+        recent = deficit == 0 ? Attempts.NONE : recent.plus(served);
         lastError = served ? lastError : error;
         fellBehind |= !keepsUp();
         returned |= isShown();
@@ -110,7 +110,7 @@ final class HalfShare {
                 name,
                 state(),
                 before,
-                lately.sent() == 0 || !returned ? sinceHeal : lately,
+                recent.sent() == 0 || !returned ? sinceHeal : recent,
                 lastError,
                 List.of(),
                 null);

@@ -23,36 +23,36 @@ import org.jspecify.annotations.Nullable;
  */
 final class KindRecovery {
     /** A node with fewer failed requests than this is undecided. */
-    private static final int FEW = 3;
+    private static final int SAMPLE_MIN = 3;
 
     /** With a long timeout, a hanging node fails few requests. They count against it if they took this long. */
     private static final long HANG_NANOS = 5_000_000_000L;
 
     /** The number of successes to await on each node, if that takes little time. */
-    private static final int THOROUGH = 8;
+    private static final int SUCCESS_TARGET = 8;
 
     /** A share that is lower by this much still counts as about the same. */
     private static final double SLACK = 0.06;
 
     private final List<Double> shares;
-    private final Set<String> leftOut;
+    private final Set<String> excluded;
     private final int nodeCount;
     private final Map<String, OnNode> nodes = new TreeMap<>();
     private final ConflictSeries conflicts = new ConflictSeries();
-    private boolean returned;
+    private boolean recovered;
     private boolean late;
 
     /** Cached until the next request, because the closing load needs it at every poll. */
-    private @Nullable Boolean beyondLuck;
+    private @Nullable Boolean significant;
 
     private static final class OnNode {
         final Requests requests = new Requests();
         /** The requests in the second half of the time that the closing load may take. */
-        final Requests last = new Requests();
+        final Requests lastHalf = new Requests();
 
         final Map<Double, ShareEvidence> tests = new HashMap<>();
         /** The requests since it last served its share. */
-        Attempts lately = Attempts.NONE;
+        Attempts recent = Attempts.NONE;
 
         String lastError = "";
         long lastReply;
@@ -67,19 +67,19 @@ final class KindRecovery {
         }
 
         boolean isUndecided() {
-            return requests.all().failed() < FEW && failedNanos < HANG_NANOS;
+            return requests.all().failed() < SAMPLE_MIN && failedNanos < HANG_NANOS;
         }
     }
 
     /**
      * @param shares those of the nodes that served in the steady state, largest first
      * @param nodeCount how many nodes get requests
-     * @param leftOut those of them that were removed or damaged on purpose
+     * @param excluded those of them that were removed or damaged on purpose
      */
-    KindRecovery(List<Double> shares, int nodeCount, Set<String> leftOut) {
+    KindRecovery(List<Double> shares, int nodeCount, Set<String> excluded) {
         this.shares = shares;
         this.nodeCount = nodeCount;
-        this.leftOut = leftOut;
+        this.excluded = excluded;
     }
 
     /**
@@ -89,23 +89,24 @@ final class KindRecovery {
     void add(String name, Operation operation, boolean served, boolean overdue, boolean runningOut) {
         OnNode node = nodes.computeIfAbsent(name, any -> new OnNode());
         node.requests.add(served);
-        beyondLuck = null;
+        significant = null;
         conflicts.add(operation, runningOut);
         if (runningOut) {
-            node.last.add(served);
+            node.lastHalf.add(served);
         }
         shares.forEach(node::test);
         node.tests.values().forEach(test -> test.add(served));
-        node.lately = served && node.passes(shares.get(0)) ? Attempts.NONE : node.lately.plus(served);
+        node.recent = served && node.passes(shares.get(0)) ? Attempts.NONE : node.recent.plus(served);
         node.lastError = served ? node.lastError : String.valueOf(operation.error());
         node.failedNanos = served ? 0 : node.failedNanos + operation.completedAt() - operation.invokedAt();
         node.lastReply = Math.max(node.lastReply, operation.completedAt());
-        returned = returned || holds((one, share) -> one.test(share).successes() >= FEW, one -> false, false);
+        recovered = recovered
+                || coversShares((one, share) -> one.test(share).successes() >= SAMPLE_MIN, one -> false, false);
         late |= overdue
                 && !served
-                && !returned
-                && !holds(
-                        (one, share) -> one.requests.all().failed() < FEW
+                && !recovered
+                && !coversShares(
+                        (one, share) -> one.requests.all().failed() < SAMPLE_MIN
                                 || one.test(share).successes() > 0,
                         one -> false,
                         true)
@@ -116,12 +117,12 @@ final class KindRecovery {
      * Whether different nodes serve all the shares. One node must really serve. For each further share, a node that is
      * excused or left out is enough.
      */
-    private boolean holds(BiPredicate<OnNode, Double> serves, Predicate<OnNode> excused, boolean unaskedAreExcused) {
+    private boolean coversShares(BiPredicate<OnNode, Double> serves, Predicate<OnNode> excused, boolean excuseIdle) {
         for (int rank = 0; rank < shares.size(); rank++) {
-            int count = rank > 0 && unaskedAreExcused ? nodeCount - nodes.size() : 0;
+            int count = rank > 0 && excuseIdle ? nodeCount - nodes.size() : 0;
             for (Map.Entry<String, OnNode> node : nodes.entrySet()) {
-                boolean spared = rank > 0 && (leftOut.contains(node.getKey()) || excused.test(node.getValue()));
-                count += spared || serves.test(node.getValue(), shares.get(rank)) ? 1 : 0;
+                boolean exempt = rank > 0 && (excluded.contains(node.getKey()) || excused.test(node.getValue()));
+                count += exempt || serves.test(node.getValue(), shares.get(rank)) ? 1 : 0;
             }
             if (count <= rank) {
                 return false;
@@ -133,38 +134,38 @@ final class KindRecovery {
     /**
      * Whether more requests are needed for a decision.
      *
-     * @param patient whether to wait for a kind whose only problem is that it was rarely sent
+     * @param awaitRare whether to wait for a kind whose only problem is that it was rarely sent
      * @param idleSince no further request is expected for a node whose last reply came before this time
      */
-    boolean isAwaited(boolean patient, long idleSince) {
+    boolean isAwaited(boolean awaitRare, long idleSince) {
         BiPredicate<OnNode, Double> serves = (node, share) -> {
-            boolean clear = node.requests.all().failed() == 0 || node.lastReply < idleSince;
+            boolean clean = node.requests.all().failed() == 0 || node.lastReply < idleSince;
             ShareEvidence test = node.test(share);
             return node.passes(share)
                     && !test.hasJustFailed()
-                    && test.successes() >= (patient ? THOROUGH : clear ? 1 : FEW);
+                    && test.successes() >= (awaitRare ? SUCCESS_TARGET : clean ? 1 : SAMPLE_MIN);
         };
         return nodes.isEmpty()
-                ? patient
+                ? awaitRare
                 : conflicts.awaitsSuccess()
-                        || !isBeyondLuck()
-                        || !holds(serves, node -> node.isUndecided() && node.lastReply < idleSince, !patient);
+                        || !isSignificant()
+                        || !coversShares(serves, node -> node.isUndecided() && node.lastReply < idleSince, !awaitRare);
     }
 
     /** One of several flaky nodes is always lucky, so their evidence together must outweigh all their relapses. */
-    private boolean isBeyondLuck() {
-        if (beyondLuck != null) {
-            return beyondLuck;
+    private boolean isSignificant() {
+        if (significant != null) {
+            return significant;
         }
         double evidence = nodes.values().stream()
-                .mapToDouble(node -> node.test(leastShare()).evidence())
+                .mapToDouble(node -> node.test(minShare()).evidence())
                 .boxed()
                 .sorted(Comparator.reverseOrder())
                 .limit(shares.size())
                 .mapToDouble(Double::doubleValue)
                 .sum();
-        beyondLuck = ShareEvidence.outweighs(evidence, relapses());
-        return beyondLuck;
+        significant = ShareEvidence.outweighs(evidence, relapses());
+        return significant;
     }
 
     long relapses() {
@@ -173,25 +174,25 @@ final class KindRecovery {
                 .sum();
     }
 
-    private double leastShare() {
+    private double minShare() {
         return shares.get(shares.size() - 1);
     }
 
     /** Stray errors or rare requests can leave the sequential test undecided. The plain shares at the end then decide. */
     private boolean servedInTheEnd() {
-        BiPredicate<OnNode, Double> plausible =
-                (node, share) -> !node.last.hasStopped() && node.last.all().shareAtMost() >= share - SLACK;
-        Attempts together = nodes.values().stream()
-                .filter(node -> !node.last.hasStopped())
-                .map(node -> node.last.all())
+        BiPredicate<OnNode, Double> plausible = (node, share) ->
+                !node.lastHalf.hasStopped() && node.lastHalf.all().shareAtMost() >= share - SLACK;
+        Attempts total = nodes.values().stream()
+                .filter(node -> !node.lastHalf.hasStopped())
+                .map(node -> node.lastHalf.all())
                 .reduce(Attempts.NONE, Attempts::plus);
-        return holds(plausible, OnNode::isUndecided, true) && together.share() >= leastShare() - SLACK;
+        return coversShares(plausible, OnNode::isUndecided, true) && total.share() >= minShare() - SLACK;
     }
 
     /** The evidence of all nodes. */
     double evidence() {
         return nodes.values().stream()
-                .mapToDouble(node -> node.test(leastShare()).evidence())
+                .mapToDouble(node -> node.test(minShare()).evidence())
                 .sum();
     }
 
@@ -214,25 +215,26 @@ final class KindRecovery {
         BiPredicate<OnNode, Double> serves = (node, share) ->
                 node.passes(share) || (node.isUndecided() && node.test(share).successes() > 0);
         boolean served =
-                (holds(serves, OnNode::isUndecided, true) && (relapses() < FEW || isBeyondLuck())) || servedInTheEnd();
+                (coversShares(serves, OnNode::isUndecided, true) && (relapses() < SAMPLE_MIN || isSignificant()))
+                        || servedInTheEnd();
         State state = nodes.isEmpty() ? State.NOT_SENT : served && !late ? State.SERVED : State.NOT_SERVED;
         Map<String, OnNode> failing = new TreeMap<>(nodes);
         failing.values().removeIf(node -> serves.test(node, shares.get(0)));
         Collection<OnNode> cited = failing.isEmpty() ? nodes.values() : failing.values();
-        Attempts lately = cited.stream()
-                .map(node -> failing.isEmpty() ? node.requests.all() : node.lately)
+        Attempts recent = cited.stream()
+                .map(node -> failing.isEmpty() ? node.requests.all() : node.recent)
                 .reduce(Attempts.NONE, Attempts::plus);
         // The error of a node that serves some requests says more than the refusal of a follower.
         String error = cited.stream()
                 .filter(node -> node.requests.all().failed() > 0)
-                .max(Comparator.comparingLong(node -> node.lately.served()))
+                .max(Comparator.comparingLong(node -> node.recent.served()))
                 .map(node -> node.lastError)
                 .orElse(null);
         return new Kind(
                 name,
                 state,
                 before,
-                lately,
+                recent,
                 error,
                 failing.size() < nodes.size() ? List.copyOf(failing.keySet()) : List.of(),
                 null);

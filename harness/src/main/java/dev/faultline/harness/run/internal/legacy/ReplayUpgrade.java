@@ -13,7 +13,7 @@ public final class ReplayUpgrade {
         @Override
         public void upgrade(ObjectNode file) {
             // Releases up to 0.3 all state the version 0.1.0, but only 0.1 states no format.
-            askFor(file.has("format") ? "0.3" : "0.1", file);
+            selectRelease(file.has("format") ? "0.3" : "0.1", file);
         }
     }
 
@@ -21,7 +21,7 @@ public final class ReplayUpgrade {
     public static final class ToFormat4 implements Format.Upgrade {
         @Override
         public void upgrade(ObjectNode file) {
-            askFor("0.4", file);
+            selectRelease("0.4", file);
         }
     }
 
@@ -29,11 +29,11 @@ public final class ReplayUpgrade {
     public static final class ToFormat5 implements Format.Upgrade {
         @Override
         public void upgrade(ObjectNode file) {
-            askFor("0.5", file);
+            selectRelease("0.5", file);
         }
     }
 
-    private static void askFor(String release, ObjectNode file) {
+    private static void selectRelease(String release, ObjectNode file) {
         String option = Behavior.OPTION.name() + "=";
         if (file.get("words") instanceof ArrayNode command
                 && command.valueStream().noneMatch(word -> word.asText().startsWith(option))) {

@@ -20,7 +20,7 @@ final class ShareEvidence {
     private static final double DROP_MAX = 5.5;
 
     /** A fully serving node loses a little more than this with one failure, which may be the start of an outage. */
-    private static final double DROP_USUAL = 1.4;
+    private static final double NORMAL_DROP = 1.4;
 
     private final double forSuccess;
     private final double forFailure;
@@ -58,6 +58,6 @@ final class ShareEvidence {
     }
 
     boolean hasJustFailed() {
-        return peak - evidence > DROP_USUAL;
+        return peak - evidence > NORMAL_DROP;
     }
 }

@@ -20,7 +20,7 @@ public final class SteadyTally implements ServiceTally {
     private static final double EVIDENCE_MIN = 7.8;
 
     /** How long the closing load of a slow system goes on only for those successes, unless it is flaky. */
-    private static final long TO_COUNT_NANOS = 10_000_000_000L;
+    private static final long COUNT_NANOS = 10_000_000_000L;
 
     /** A node that gets no request of a kind for this long in the closing load is not expected to get another. */
     private static final long IDLE_NANOS = 5_000_000_000L;
@@ -113,7 +113,7 @@ public final class SteadyTally implements ServiceTally {
         long idleSince = now - closingBegan < IDLE_NANOS ? 0 : now - IDLE_NANOS;
         boolean counting = closingBegan < 0
                 ? patient
-                : now - Math.max(closingBegan, lastDown) < TO_COUNT_NANOS
+                : now - Math.max(closingBegan, lastDown) < COUNT_NANOS
                         || sinceHeal.values().stream().anyMatch(kind -> kind.relapses() > 0);
         boolean few = counting
                 && everServed.stream()

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupDrill implements Participant {
     private static final Logger LOG = LoggerFactory.getLogger(BackupDrill.class);
-    private static final Duration TO_READ = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     private final RunContext run;
     private final Test test;
@@ -84,7 +84,7 @@ final class BackupDrill implements Participant {
     }
 
     private StateReader reader(Field field, List<Node> entry) {
-        Duration timeout = Collections.max(List.of(TO_READ, test.opTimeout()));
+        Duration timeout = Collections.max(List.of(READ_TIMEOUT, test.opTimeout()));
         return new StateReader(
                 entry,
                 node -> run.connections.open(node, entry.indexOf(node), timeout),

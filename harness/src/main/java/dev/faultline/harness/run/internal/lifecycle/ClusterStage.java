@@ -27,9 +27,9 @@ public record ClusterStage(RunContext run) {
             run.provider.requireAddresses(test.system().name());
         }
         long began = run.clock.nanos();
-        List<String> made = test.system().makeImages();
-        if (!made.isEmpty()) {
-            run.progress.step("images", String.join(" ", made), run.millisSince(began));
+        List<String> images = test.system().makeImages();
+        if (!images.isEmpty()) {
+            run.progress.step("images", String.join(" ", images), run.millisSince(began));
         }
     }
 

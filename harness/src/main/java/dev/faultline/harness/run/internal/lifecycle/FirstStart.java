@@ -47,14 +47,14 @@ final class FirstStart {
         try (FirstStartTraps traps = new FirstStartTraps(field, run.test.plan(), this::announce)) {
             boolean trapped = traps.arm();
             for (int attempt = 1; ; attempt++) {
-                int before = traps.sprung().size();
+                int before = traps.fired().size();
                 Optional<IllegalStateException> failure = attempt(trapped);
-                List<Trap> sprung = traps.sprung();
+                List<Trap> fired = traps.fired();
                 if (run.isStopped()) {
                     failure.ifPresent(e -> LOG.info("the run was stopped before the system was up", e));
                     return failure.isEmpty();
                 }
-                if (sprung.size() > before) {
+                if (fired.size() > before) {
                     attempt = 1;
                 } else if (failure.isEmpty()) {
                     run.earlyIncidents.addAll(traps.errors());
@@ -62,10 +62,10 @@ final class FirstStart {
                         run.earlyIncidents.addAll(traps.failures());
                     }
                     return true;
-                } else if (sprung.isEmpty()
+                } else if (fired.isEmpty()
                         || attempt == ATTEMPTS
                         || field.cluster().nodes().stream().allMatch(this::runs)) {
-                    reportFailedStart(sprung, failure.get());
+                    reportFailedStart(fired, failure.get());
                     return false;
                 }
             }
@@ -105,9 +105,9 @@ final class FirstStart {
     }
 
     /** A crashed node that does not come up is a finding. After an error a system may refuse to start, and so may any other node. */
-    private void reportFailedStart(List<Trap> sprung, IllegalStateException failure) {
-        Trap crash = sprung.stream()
-                .filter(trap -> sprung.stream().allMatch(any -> any.effect().crashes()))
+    private void reportFailedStart(List<Trap> fired, IllegalStateException failure) {
+        Trap crash = fired.stream()
+                .filter(trap -> fired.stream().allMatch(any -> any.effect().crashes()))
                 .filter(trap -> !field.system()
                         .ready(field.cluster().node(trap.targets().first())))
                 .findFirst()

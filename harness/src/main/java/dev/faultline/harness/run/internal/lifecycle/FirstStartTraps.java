@@ -33,7 +33,7 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
     private final Field field;
     private final TrapWatcher watcher;
     private final Map<Integer, Scheduled> waiting = new TreeMap<>();
-    private final List<Trap> sprung = new CopyOnWriteArrayList<>();
+    private final List<Trap> fired = new CopyOnWriteArrayList<>();
     private final BiConsumer<String, String> done;
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
@@ -116,7 +116,7 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
     }
 
     private void inject(Scheduled entry, Trap trap) {
-        sprung.add(trap);
+        fired.add(trap);
         try {
             Injection injection = field.inject(trap);
             long end = field.clock().nanos() + entry.hold().toNanos();
@@ -145,9 +145,9 @@ final class FirstStartTraps implements TrapWatcher.Owner, AutoCloseable {
     }
 
     /** The faults so far. It waits for one that is being injected. */
-    List<Trap> sprung() {
+    List<Trap> fired() {
         synchronized (injecting) {
-            return List.copyOf(sprung);
+            return List.copyOf(fired);
         }
     }
 

@@ -27,20 +27,20 @@ public final class HistoryBuffer {
 
     private final Path file;
     private final List<Event> events = new ArrayList<>();
-    private long room;
+    private long space;
     private boolean opened;
     private @Nullable HistoryWriter writer;
 
     /** @param capacity roughly how many values the buffer holds, counting each element of a collection; 0 writes every event */
     public HistoryBuffer(Path file, long capacity) {
         this.file = file;
-        this.room = capacity;
+        this.space = capacity;
     }
 
     /** Begins the recording. Without room, this creates the file at once, so that it can be followed. */
     void open() {
         opened = true;
-        if (room <= 0) {
+        if (space <= 0) {
             spill();
         }
     }
@@ -51,8 +51,8 @@ public final class HistoryBuffer {
             return;
         }
         events.add(event);
-        room -= EVENT_WEIGHT + weight(event.value());
-        if (room <= 0) {
+        space -= EVENT_WEIGHT + weight(event.value());
+        if (space <= 0) {
             spill();
         }
     }

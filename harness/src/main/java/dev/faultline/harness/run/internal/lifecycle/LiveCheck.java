@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the history while it is recorded, and stops the run at a violation. If that is not wanted, it only passes events on. */
 final class LiveCheck implements Recorder, AutoCloseable {
-    private static final Duration LOOKS_EVERY = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     /** By default a violation ends a run on real time that is planned to take at least this long. */
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private final Recorder recorder;
-    private final @Nullable LiveJudge judge;
+    private final @Nullable LiveJudge checker;
     private final Rounds rounds;
 
-    private LiveCheck(Recorder recorder, @Nullable LiveJudge judge, Rounds rounds) {
+    private LiveCheck(Recorder recorder, @Nullable LiveJudge checker, Rounds rounds) {
         this.recorder = recorder;
-        this.judge = judge;
+        this.checker = checker;
         this.rounds = rounds;
     }
 
@@ -37,21 +37,21 @@ final class LiveCheck implements Recorder, AutoCloseable {
         Progress progress = run.progress;
         long limit = test.shape().timeLimit().toNanos();
         boolean wanted = isWanted(test, execution.isRealTime());
-        Optional<LiveJudge> judge =
+        Optional<LiveJudge> checker =
                 wanted ? LiveJudge.of(test.workload().checker(test.options()), limit) : Optional.empty();
-        if (judge.isEmpty()) {
+        if (checker.isEmpty()) {
             if (wanted) {
                 LiveJudge.whyNot(test.workload(), test.options()).ifPresent(progress::note);
             }
             return new LiveCheck(recorder, null, Rounds.NONE);
         }
-        look(judge.get(), scheduler, now -> now - run.delay.applyAsLong(now) >= limit, progress, () -> {
-            LiveJudge.Found found = judge.get().found().orElseThrow();
+        poll(checker.get(), scheduler, now -> now - run.delay.applyAsLong(now) >= limit, progress, () -> {
+            LiveJudge.Found found = checker.get().found().orElseThrow();
             progress.step("violation", found.violation(), found.nanos() / 1_000_000);
             progress.note("stopping the run (--stop-on-violation)");
             run.stop();
         });
-        return new LiveCheck(recorder, judge.get(), execution.rounds(judge.get(), scheduler, run.folder.live()));
+        return new LiveCheck(recorder, checker.get(), execution.rounds(checker.get(), scheduler, run.folder.live()));
     }
 
     /** Stops the run, if that is wanted, because this check of the user's is false. */
@@ -75,35 +75,35 @@ final class LiveCheck implements Recorder, AutoCloseable {
     /**
      * Polls for a violation until the load ends. The rest of the run is short and adds evidence, so it is not stopped.
      */
-    private static void look(
-            LiveJudge judge, Scheduler scheduler, LongPredicate loadIsOver, Progress progress, Runnable end) {
+    private static void poll(
+            LiveJudge checker, Scheduler scheduler, LongPredicate loadIsOver, Progress progress, Runnable end) {
         long now = scheduler.nanos();
         if (loadIsOver.test(now)) {
             return;
         }
-        if (judge.found().isPresent()) {
-            judge.ended(now);
+        if (checker.found().isPresent()) {
+            checker.ended(now);
             end.run();
-        } else if (judge.hasGivenUp()) {
+        } else if (checker.hasGivenUp()) {
             progress.note("--stop-on-violation can no longer act: the rest of the run is checked when it ends");
         } else {
-            scheduler.at(now + LOOKS_EVERY.toNanos(), () -> look(judge, scheduler, loadIsOver, progress, end));
+            scheduler.at(now + POLL.toNanos(), () -> poll(checker, scheduler, loadIsOver, progress, end));
         }
     }
 
     @Override
     public void invoked(Invocation invocation) {
         recorder.invoked(invocation);
-        if (judge != null) {
-            judge.invoked(invocation);
+        if (checker != null) {
+            checker.invoked(invocation);
         }
     }
 
     @Override
     public void completed(Invocation invocation, long nanos, Completion completion) {
         recorder.completed(invocation, nanos, completion);
-        if (judge != null) {
-            judge.completed(invocation, nanos, completion);
+        if (checker != null) {
+            checker.completed(invocation, nanos, completion);
         }
     }
 

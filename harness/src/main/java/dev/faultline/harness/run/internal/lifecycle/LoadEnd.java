@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadEnd {
     /** A request that hangs is counted as failed this long after its timeout at the latest. */
-    private static final Duration TO_COUNT = Duration.ofSeconds(2);
+    private static final Duration COUNT_GRACE = Duration.ofSeconds(2);
 
     private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
 
@@ -109,9 +109,9 @@ final class LoadEnd {
         operations = closing == null ? all : closing.operations();
         ClosingLoad load = closing;
         if (load != null) {
-            Duration patience = test.opTimeout().plus(TO_COUNT);
+            Duration timeout = test.opTimeout().plus(COUNT_GRACE);
             faults.restartsOnlyIf((now, waited) ->
-                    decisions.decide("final restart may begin", now, load.isServed(waited.compareTo(patience) < 0)));
+                    decisions.decide("final restart may begin", now, load.isServed(waited.compareTo(timeout) < 0)));
         }
     }
 

@@ -97,15 +97,15 @@ public final class LoadStage {
         Scheduler scheduler = execution.scheduler();
         Json.write(run.folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
         test.system().origin().ifPresent(this::store);
-        if (test.workload() instanceof AskedWorkload<?> asked) {
-            asked.keep(run.folder.asked(), test.plan());
+        if (test.workload() instanceof AskedWorkload<?> scripted) {
+            scripted.keep(run.folder.asked(), test.plan());
         }
-        Pace pace =
+        Pace pacing =
                 TimingOptions.pace(test.settings(), test.system(), test.shape().nodes());
         FaultProcess faults = new FaultProcess(
-                field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin(), pace);
+                field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin(), pacing);
         connect(faults, scheduler.origin());
-        LoadEnd end = new LoadEnd(test, cluster, faults, run.progress, driver != null || pace.sweeps());
+        LoadEnd end = new LoadEnd(test, cluster, faults, run.progress, driver != null || pacing.sweeps());
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         Closing closing = () -> participants.forEach(Participant::closeLoad);
         try (checks;
@@ -133,8 +133,8 @@ public final class LoadStage {
             tick(scheduler, interpreter, recorder, faults, end, false);
             recorder.countAsDeclined(test.workload().answers());
             recorder.recordDueTimes(load::takeDue);
-            if (pace.sweeps()) {
-                sweep(interpreter, faults, pace);
+            if (pacing.sweeps()) {
+                sweep(interpreter, faults, pacing);
             } else if (driver == null) {
                 interpreter.run(end.run(load));
             } else {
@@ -147,8 +147,8 @@ public final class LoadStage {
             print(faults.record());
             observation.end();
             participants.forEach(each -> each.loadEnded(faults.record(), scheduler.origin()));
-            if (cluster instanceof TellsEvents tells) {
-                store(tells.events(scheduler.origin()));
+            if (cluster instanceof TellsEvents source) {
+                store(source.events(scheduler.origin()));
             }
         }
     }
@@ -175,9 +175,9 @@ public final class LoadStage {
         session.perform(Phases.ending(test));
     }
 
-    private void sweep(Interpreter interpreter, FaultProcess faults, Pace pace) throws InterruptedException {
+    private void sweep(Interpreter interpreter, FaultProcess faults, Pace pacing) throws InterruptedException {
         PointSweep sweep =
-                new PointSweep(test, field, faults.control(), pace, run.fileCalls(cluster), run.swept, run.progress);
+                new PointSweep(test, field, faults.control(), pacing, run.fileCalls(cluster), run.swept, run.progress);
         try {
             interpreter.run(sweep.start(load -> Phases.after(load, test, sweep::sent)));
         } finally {

@@ -25,7 +25,7 @@ public final class Phases {
     private static final int OVERTIME = 3;
 
     /** How long the load of such a plan continues after the last heal. */
-    private static final Duration LAST_LOOK = Duration.ofSeconds(5);
+    private static final Duration FINAL_WAIT = Duration.ofSeconds(5);
 
     /** The operation that ends the load and waits for recovery. The final operations follow it. */
     static final String RECOVER = "recover";
@@ -80,7 +80,7 @@ public final class Phases {
         return phases(
                 plan.wantsAll()
                         ? accompanied(
-                                onFaults(phases(faults.apply(limit.multipliedBy(OVERTIME)), sleep(LAST_LOOK))),
+                                onFaults(phases(faults.apply(limit.multipliedBy(OVERTIME)), sleep(FINAL_WAIT))),
                                 onClients(load))
                         : together(onClients(load), onFaults(faults.apply(limit))),
                 onFaults(once(new Operation(RECOVER, null))),

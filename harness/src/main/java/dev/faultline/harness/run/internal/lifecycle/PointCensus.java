@@ -26,14 +26,14 @@ final class PointCensus implements Participant {
 
     @Override
     public void loadStarted(Field field, long origin) {
-        beforeLoad = ask(run.fileCalls(field.cluster())::takeBeforeLoad);
+        beforeLoad = query(run.fileCalls(field.cluster())::takeBeforeLoad);
     }
 
     @Override
     public void beforeTearDown(Cluster cluster) {
         if (beforeLoad != null) {
             CrashPoints points =
-                    new CrashPoints(beforeLoad, ask(run.fileCalls(cluster)::takeAll), run.firstStartFaults);
+                    new CrashPoints(beforeLoad, query(run.fileCalls(cluster)::takeAll), run.firstStartFaults);
             // An empty record says that the system never used its disk.
             if (!failed || !points.equals(CrashPoints.NONE)) {
                 points.write(run.folder);
@@ -44,7 +44,7 @@ final class PointCensus implements Participant {
         }
     }
 
-    private List<Seen> ask(Supplier<List<Seen>> calls) {
+    private List<Seen> query(Supplier<List<Seen>> calls) {
         try {
             return calls.get();
         } catch (RuntimeException e) {

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 /** Waits until a system that was started on all nodes serves, exits or runs out of time. */
 final class StartupWait {
     private static final Logger LOG = LoggerFactory.getLogger(StartupWait.class);
-    private static final Duration PACE = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration NOTES_APART = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(30);
 
     private final Field field;
     private final RunFolder folder;
@@ -33,7 +33,7 @@ final class StartupWait {
     private long notedAt;
 
     /** Why the last readiness check failed; empty if it passed. */
-    private String amiss = "";
+    private String problem = "";
 
     private Optional<Node> ended = Optional.empty();
 
@@ -60,20 +60,20 @@ final class StartupWait {
     Optional<String> failure(BooleanSupplier givenUp) {
         SystemUnderTest system = field.system();
         Cluster cluster = field.cluster();
-        boolean decided = Await.until(field.clock(), startLimit(), PACE, () -> {
+        boolean decided = Await.until(field.clock(), startLimit(), POLL, () -> {
             // Check for exits first, because the readiness check can be slow if a node is down.
             ended = endedOn(cluster);
             if (givenUp.getAsBoolean() || ended.isPresent()) {
                 return true;
             }
-            amiss = system.recovered(cluster, field.timeout(PATIENCE))
+            problem = system.recovered(cluster, field.timeout(PROBE_TIMEOUT))
                     .or(this::onceUp)
                     .orElse("");
             note();
-            return amiss.isEmpty();
+            return problem.isEmpty();
         });
         if (ended.isPresent()) {
-            return Optional.of(lastWords(ended.get()));
+            return Optional.of(exitMessage(ended.get()));
         }
         return decided ? Optional.empty() : Optional.of(timedOut());
     }
@@ -84,10 +84,10 @@ final class StartupWait {
 
     private void note() {
         long now = field.clock().nanos();
-        if (!amiss.isEmpty() && now - notedAt >= NOTES_APART.toNanos()) {
+        if (!problem.isEmpty() && now - notedAt >= NOTE_INTERVAL.toNanos()) {
             notedAt = now;
             notes.accept("waiting up to " + Excerpts.seconds(startLimit()) + " for "
-                    + field.system().name() + ": " + amiss.lines().findFirst().orElse(""));
+                    + field.system().name() + ": " + problem.lines().findFirst().orElse(""));
         }
     }
 
@@ -95,7 +95,7 @@ final class StartupWait {
         SystemUnderTest system = field.system();
         String setting = system.origin().isPresent() ? " (x-faultline.starts-within sets this limit)" : "";
         String message =
-                system.name() + " did not come up within " + Excerpts.seconds(startLimit()) + setting + ": " + amiss;
+                system.name() + " did not come up within " + Excerpts.seconds(startLimit()) + setting + ": " + problem;
         if (system.logs().isEmpty()) {
             return message;
         }
@@ -127,7 +127,7 @@ final class StartupWait {
         return nodes.stream().filter(node -> ended.get(nodes.indexOf(node))).findFirst();
     }
 
-    private String lastWords(Node node) {
+    private String exitMessage(Node node) {
         return field.system().name() + " ended on " + node + " right after it was started"
                 + lastLines(node).orElse(" and printed nothing");
     }

@@ -82,7 +82,7 @@ public final class OpenLoop implements Generator {
             }
             waitUntil = waitUntil == NONE ? now + (now - due) : waitUntil;
             int node = (int) (request % clientsOfNode.size());
-            Next next = ask(context.branch(0), clientsOfNode.get(node));
+            Next next = poll(context.branch(0), clientsOfNode.get(node));
             if (next instanceof Ready ready) {
                 operations = ready.rest();
                 dueByThread[ready.thread()] = due;
@@ -104,7 +104,7 @@ public final class OpenLoop implements Generator {
     }
 
     /** A workload that gives its clients different roles may have work only for a client of another node. */
-    private Next ask(Context context, Threads wanted) {
+    private Next poll(Context context, Threads wanted) {
         Context onNode = context.withFreeAmong(wanted);
         if (onNode.free().isEmpty()) {
             return Next.awaitingCompletion(operations);

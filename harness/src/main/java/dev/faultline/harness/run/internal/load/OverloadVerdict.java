@@ -21,7 +21,7 @@ public final class OverloadVerdict {
     private static final long AFTER_FAULT_NANOS = 10_000_000_000L;
 
     /** In less time than this, a run sees neither that goodput is back nor that it is not. */
-    private static final long TO_OBSERVE_NANOS = 500_000_000;
+    private static final long OBSERVE_NANOS = 500_000_000;
 
     private static final String EXPLANATION =
             "The load was back to normal, so the extra work comes from the system itself."
@@ -77,7 +77,7 @@ public final class OverloadVerdict {
         List<Overload> down = overloads.subList(first, overloads.size());
         if (down.size() < 2
                 || down.get(down.size() - 1).until() - down.get(0).ended() < AFTER_FAULT_NANOS
-                || down.stream().allMatch(overload -> overload.until() - overload.ended() < TO_OBSERVE_NANOS)) {
+                || down.stream().allMatch(overload -> overload.until() - overload.ended() < OBSERVE_NANOS)) {
             return Optional.empty();
         }
         return Optional.of("goodput did not return after " + down.get(0).trigger()
@@ -87,7 +87,7 @@ public final class OverloadVerdict {
     /** Whether goodput was back before the next trigger, even if too briefly to count as a recovery. */
     private static boolean wasBack(Overload overload) {
         Long took = overload.recoveryNanos();
-        return took != null && overload.ended() + took + TO_OBSERVE_NANOS <= overload.until();
+        return took != null && overload.ended() + took + OBSERVE_NANOS <= overload.until();
     }
 
     private record Metastable(Overload overload) implements Witness {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AlertTracker {
     /** A restarted Prometheus takes this long, plus two intervals, to find and scrape its targets. */
-    private static final long TO_RESUME = 10_000_000_000L;
+    private static final long RESUME_NANOS = 10_000_000_000L;
 
     private final PrometheusRecord prometheus;
     private final List<Life> lives = new ArrayList<>();
@@ -102,7 +102,7 @@ final class AlertTracker {
 
     private void interrupt(Life life, AlertPoll poll) {
         long interval = PrometheusRecord.interval(prometheus.alertRules(life.name));
-        interrupted.put(life, poll.received() + TO_RESUME + 2 * interval);
+        interrupted.put(life, poll.received() + RESUME_NANOS + 2 * interval);
     }
 
     /** Extends the latest gap with the same cause if the two meet. */

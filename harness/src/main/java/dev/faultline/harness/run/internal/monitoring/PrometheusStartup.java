@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
  * @param alive throws if Prometheus has exited
  */
 record PrometheusStartup(PrometheusApi api, String option, Clock clock, Runnable alive, BooleanSupplier stopped) {
-    private static final Duration PACE = Duration.ofMillis(200);
-    private static final Duration TO_ANSWER = Timeouts.seconds(30);
-    private static final Duration TO_BE_UP = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(30);
+    private static final Duration UP_TIMEOUT = Duration.ofSeconds(10);
 
     /** Prometheus's default interval for scrapes and evaluations. */
-    private static final Duration USUAL_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration TO_TAKE_A_TURN = USUAL_INTERVAL.plusSeconds(30);
+    private static final Duration ROUND_TIMEOUT = DEFAULT_INTERVAL.plusSeconds(30);
 
     private interface Request<T> {
         T send() throws IOException;
@@ -35,34 +35,34 @@ record PrometheusStartup(PrometheusApi api, String option, Clock clock, Runnable
 
     /** The targets after each has been scraped. Some may be down. */
     List<Target> targets() {
-        await(api::rules, TO_ANSWER, any -> true);
-        await(api::targets, TO_ANSWER, targets -> !targets.isEmpty());
+        await(api::rules, REPLY_TIMEOUT, any -> true);
+        await(api::targets, REPLY_TIMEOUT, targets -> !targets.isEmpty());
         await(
                 api::targets,
-                TO_TAKE_A_TURN,
+                ROUND_TIMEOUT,
                 targets -> targets.stream().noneMatch(target -> target.health().equals("unknown")));
-        return await(api::targets, TO_BE_UP, targets -> targets.stream().allMatch(Target::isUp));
+        return await(api::targets, UP_TIMEOUT, targets -> targets.stream().allMatch(Target::isUp));
     }
 
     /** The rules after their next evaluation, which clears the alerts that the lack of data has raised. */
     List<RuleState> rules() {
-        Map<String, String> before = await(api::rules, TO_ANSWER, any -> true).stream()
+        Map<String, String> before = await(api::rules, REPLY_TIMEOUT, any -> true).stream()
                 .collect(Collectors.toMap(RuleState::id, RuleState::evaluatedAt));
         return await(
                 api::rules,
-                TO_TAKE_A_TURN,
+                ROUND_TIMEOUT,
                 rules -> rules.stream()
-                        .filter(state -> state.rule().interval() <= USUAL_INTERVAL.toNanos())
+                        .filter(state -> state.rule().interval() <= DEFAULT_INTERVAL.toNanos())
                         .noneMatch(state -> state.evaluatedAt().equals(before.get(state.id()))));
     }
 
     /** The first reply that meets the condition, or else the last one. */
-    private <T> List<T> await(Request<List<T>> request, Duration patience, Predicate<List<T>> condition) {
+    private <T> List<T> await(Request<List<T>> request, Duration timeout, Predicate<List<T>> condition) {
         var last = new Object() {
             List<T> reply = List.of();
             String error = "";
         };
-        Await.until(clock, patience, PACE, () -> {
+        Await.until(clock, timeout, POLL, () -> {
             try {
                 last.reply = request.send();
                 last.error = "";

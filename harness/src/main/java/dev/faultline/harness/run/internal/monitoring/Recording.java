@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /** Records the alerts and the plotted series while a run goes on. */
 final class Recording implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Recording.class);
-    private static final Duration POLL_PACE = Duration.ofMillis(200);
-    private static final Duration SAMPLE_PACE = Duration.ofSeconds(1);
-    private static final Duration TO_CLEAR = Duration.ofSeconds(10);
-    private static final Duration TO_FINISH = Duration.ofSeconds(7);
+    private static final Duration ALERT_POLL = Duration.ofMillis(200);
+    private static final Duration SERIES_POLL = Duration.ofSeconds(1);
+    private static final Duration CLEAR_TIME = Duration.ofSeconds(10);
+    private static final Duration FINISH_GRACE = Duration.ofSeconds(7);
 
     private final Ready prometheus;
     private final Clock clock;
@@ -60,8 +60,8 @@ final class Recording implements AutoCloseable {
         record(prometheus.firstPoll(origin));
         AlertPoller poller = new AlertPoller(prometheus.api(), prometheus.rules(), prometheus.targets(), this::now);
         this.threads = List.of(
-                new Repeated("alerts", POLL_PACE, clock, () -> record(poller.poll())),
-                new Repeated("series", SAMPLE_PACE, clock, this::sample));
+                new Repeated("alerts", ALERT_POLL, clock, () -> record(poller.poll())),
+                new Repeated("series", SERIES_POLL, clock, this::sample));
     }
 
     private long now() {
@@ -99,7 +99,7 @@ final class Recording implements AutoCloseable {
     void finish(FaultsRecord faults, BooleanSupplier stopped, Consumer<String> notes) {
         long end = now();
         long deadline = end;
-        long toClear = TO_CLEAR.toNanos();
+        long toClear = CLEAR_TIME.toNanos();
         for (AlertObjective objective : prometheus.objectives()) {
             if (objective instanceof RaisesAlert raises) {
                 deadline = faults.faults().stream()
@@ -116,13 +116,13 @@ final class Recording implements AutoCloseable {
         long firstFault =
                 faults.faults().isEmpty() ? end : faults.faults().get(0).injectStart();
         long longest = Math.max(bounds, hasUncleared(firstFault, end) ? clearing : end) - end;
-        if (longest > TO_CLEAR.toNanos() && !stopped.getAsBoolean()) {
+        if (longest > CLEAR_TIME.toNanos() && !stopped.getAsBoolean()) {
             notes.accept("watching the alerts for up to " + Math.round(longest / 1e9) + " s more");
         }
         Await.until(
                 clock,
-                Duration.ofNanos(longest).plus(TO_FINISH),
-                POLL_PACE,
+                Duration.ofNanos(longest).plus(FINISH_GRACE),
+                ALERT_POLL,
                 () -> stopped.getAsBoolean()
                         || (observedUntil() >= bounds && (now() > clearing || !hasUncleared(firstFault, end))));
         List<String> withoutSeries = prometheus.record().alertRules().stream()
@@ -176,7 +176,7 @@ final class Recording implements AutoCloseable {
     @Override
     public void close() {
         threads.forEach(Repeated::end);
-        threads.forEach(thread -> thread.await(TO_FINISH));
+        threads.forEach(thread -> thread.await(FINISH_GRACE));
         try (polls) {
             samples.close();
         }

@@ -9,7 +9,7 @@ import dev.faultline.harness.client.Workload;
  * @param fixed whether a single server keeps the usual default
  */
 record DefaultClients(Workload<?> workload, int entry, boolean openLoop, boolean fixed) {
-    static final String USUAL = "2n";
+    static final String DEFAULT = "2n";
 
     /** The bugs of a single server are races between its clients, and two clients rarely race. */
     private static final int SINGLE_SERVER_CLIENTS = 20;
@@ -17,14 +17,14 @@ record DefaultClients(Workload<?> workload, int entry, boolean openLoop, boolean
     /** The default limit of an open loop's requests in flight. */
     private static final int IN_FLIGHT = 64;
 
-    boolean isUsual() {
+    boolean isDefault() {
         return !openLoop && (entry != 1 || fixed);
     }
 
     /** The number as {@code --concurrency} takes it. */
     String concurrency() {
-        if (isUsual()) {
-            return USUAL;
+        if (isDefault()) {
+            return DEFAULT;
         }
         int group = workload.group(entry) % entry == 0 ? workload.group(entry) : workload.group(entry) * entry;
         return Integer.toString(((openLoop ? IN_FLIGHT : SINGLE_SERVER_CLIENTS) + group - 1) / group * group);

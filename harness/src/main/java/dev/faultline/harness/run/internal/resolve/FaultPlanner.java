@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 /** Plans the faults of a test. Its errors are one line that names the option and what is allowed. */
 public final class FaultPlanner {
     /** The time that is allowed for injecting a fault, proving it and recovering from it. */
-    static final Duration TO_RECOVER = Duration.ofSeconds(5);
+    static final Duration RECOVERY_TIME = Duration.ofSeconds(5);
 
     /** Clients that lost their connections recover later than the system, and the run must show their recovery. */
-    private static final Duration TO_RECONNECT = Duration.ofSeconds(3);
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(3);
 
     private final TestSettings settings;
     private final SystemUnderTest system;
@@ -108,7 +108,7 @@ public final class FaultPlanner {
                 : kindsOf(selection.shares(aims, new Variants()));
         selection.requireUse(Faults.names(chosen));
         FaultPlan plan =
-                FaultPlan.each(chosen, settings.get(Setting.FAULT_INTERVAL).plus(TO_RECONNECT), seed);
+                FaultPlan.each(chosen, settings.get(Setting.FAULT_INTERVAL).plus(RECONNECT_TIME), seed);
         return Chosen.of(selection.nodes() == 2 ? withoutRepeatedPartitions(plan) : plan, chosen);
     }
 
@@ -167,7 +167,7 @@ public final class FaultPlanner {
                     .map(share -> String.join("+", Faults.names(share.kinds())))
                     .collect(Collectors.joining(", "));
             Duration enough = Collections.max(List.of(needed, timeForEach(forFailover(shares, Allowed.TIME_MAX))))
-                    .plus(TO_RECOVER.multipliedBy(shares.size()));
+                    .plus(RECOVERY_TIME.multipliedBy(shares.size()));
             throw new TimeLimitException(
                     "--time-limit: injecting each of " + names + " once takes "
                             + needed.toSeconds() + " s, not " + Amounts.plain(timeLimit.toMillis() / 1000.0)

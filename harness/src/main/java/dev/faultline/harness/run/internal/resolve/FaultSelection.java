@@ -33,22 +33,22 @@ import java.util.stream.Stream;
 record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, ProviderSupport provider) {
     /** The kinds that are injected by default, as far as the system, the provider and the machine support them. */
     List<FaultKind> possible() {
-        List<FaultKind> usual = Stream.concat(
+        List<FaultKind> defaults = Stream.concat(
                         Faults.byDefault().stream(), Faults.available().stream().filter(FaultKind::byDefault))
                 .distinct()
                 .toList();
-        Lacking lacking = provider.lacking(Faults.names(usual));
+        Lacking unsupported = provider.unsupported(Faults.names(defaults));
         Predicate<String> injected = Faults.supported(system, provider.injects());
-        return Stream.concat(usual.stream(), Faults.actions(system).stream())
+        return Stream.concat(defaults.stream(), Faults.actions(system).stream())
                 .filter(kind -> kind.possibleOn(system) && injected.test(kind.name()) && nodes >= kind.nodesMin())
-                .filter(kind -> lacking.of(kind).isEmpty() && most(kind) > 0)
-                .map(lacking::without)
+                .filter(kind -> unsupported.of(kind).isEmpty() && limit(kind) > 0)
+                .map(unsupported::without)
                 .map(this::held)
                 .toList();
     }
 
     /** The maximum number of faults of a kind, if an option lists them. */
-    int most(FaultKind kind) {
+    int limit(FaultKind kind) {
         return kind.listedBy()
                 .map(option -> Words.list(settings.get(Setting.OPTIONS).getOrDefault(option, ""))
                         .size())
@@ -58,7 +58,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
     /** Rejects an option that lists faults of a kind that the test does not inject. */
     void requireUse(List<String> chosen) {
         for (FaultKind kind : Faults.available()) {
-            if (kind.listedBy().isPresent() && most(kind) > 0 && !chosen.contains(kind.name())) {
+            if (kind.listedBy().isPresent() && limit(kind) > 0 && !chosen.contains(kind.name())) {
                 throw new IllegalArgumentException(
                         "--option " + kind.listedBy().get() + ": applies only to --faults " + kind.name());
             }
@@ -73,15 +73,15 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
             int weight = parts.length == 1 ? 1 : weight(parts[0], parts[1]);
             shares.putIfAbsent(parts[0], share(parts[0], weight, part -> variants.add(part, aimed(part, aims))));
         }
-        settings.get(Setting.FAULT_LIMITS).forEach((name, most) -> {
+        settings.get(Setting.FAULT_LIMITS).forEach((name, max) -> {
             Share share = shares.get(name);
             if (share == null) {
                 throw Words.unknown("--fault-limit", "fault among --faults", name, shares.keySet());
             }
-            if (most < 1) {
-                throw new IllegalArgumentException("--fault-limit: " + name + " must be 1 or more, not " + most);
+            if (max < 1) {
+                throw new IllegalArgumentException("--fault-limit: " + name + " must be 1 or more, not " + max);
             }
-            shares.put(name, new Share(share.kind(), share.weight(), Math.min(most, share.most()), share.during()));
+            shares.put(name, new Share(share.kind(), share.weight(), Math.min(max, share.most()), share.during()));
         });
         return List.copyOf(shares.values());
     }
@@ -93,7 +93,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
                 || (word.matches("[^:@]*([:@][^+]*)?")
                         && Faults.find(word.split("[:@]", -1)[0]).isPresent())) {
             FaultKind kind = resolve.apply(word);
-            return new Share(kind, weight, most(kind));
+            return new Share(kind, weight, limit(kind));
         }
         if (parts.length > FaultPlan.OVERLAP_MAX) {
             throw new IllegalArgumentException(
@@ -102,7 +102,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         List<FaultKind> joined = Stream.of(parts).map(resolve).toList();
         try {
             return Share.overlapping(
-                    joined, weight, joined.stream().mapToInt(this::most).min().orElseThrow());
+                    joined, weight, joined.stream().mapToInt(this::limit).min().orElseThrow());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--faults: " + word + ": " + e.getMessage(), e);
         }
@@ -162,7 +162,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         if (!onClients && nodes < kind.nodesMin()) {
             throw tooFewNodes(kind, "");
         }
-        if (most(kind) == 0) {
+        if (limit(kind) == 0) {
             String option = kind.listedBy().orElse("");
             String like = system.options().stream()
                     .filter(known -> known.name().equals(option))
@@ -171,10 +171,10 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
                     .orElse("");
             throw new IllegalArgumentException("--faults: " + name + " needs --option " + option + like);
         }
-        Lacking lacking = provider.lacking(List.of(name));
+        Lacking unsupported = provider.unsupported(List.of(name));
         FaultKind chosen = parts.length > 1 ? inShape(kind, parts[1]) : onClients ? kind.onClients() : kind;
-        requireAvailable("--faults", word, lacking.of(chosen));
-        return held(lacking.without(chosen));
+        requireAvailable("--faults", word, unsupported.of(chosen));
+        return held(unsupported.without(chosen));
     }
 
     private IllegalArgumentException tooFewNodes(FaultKind kind, String hint) {

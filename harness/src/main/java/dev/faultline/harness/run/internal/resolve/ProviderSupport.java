@@ -29,7 +29,7 @@ public record ProviderSupport(
         return capabilities.test(capability);
     }
 
-    Lacking lacking(List<String> kinds) {
+    Lacking unsupported(List<String> kinds) {
         Map<String, String> reasons = new HashMap<>(unavailable.apply(kinds));
         if (!offers(Capability.LOCAL_CONTAINERS)) {
             reasons.put("partition/client", "it needs containers on this machine; use the provider docker");

@@ -78,7 +78,7 @@ public record Resolver(
         FaultPlanner planner = new FaultPlanner(settings, system, nodes(), provider);
         Chosen faults = eachFaultOnce ? planner.eachOnce(seed.fork("faults")) : planner.plan(seed.fork("faults"));
         Duration time =
-                eachFaultOnce ? faults.plan().timeNeeded(FaultPlanner.TO_RECOVER) : settings.get(Setting.TIME_LIMIT);
+                eachFaultOnce ? faults.plan().timeNeeded(FaultPlanner.RECOVERY_TIME) : settings.get(Setting.TIME_LIMIT);
         int clients = Allowed.clients(concurrency(), NodeNames.entryCount(system, nodes()), workload);
         Workload<?> load = settings.has(Setting.SCHEDULE) ? scheduledLoad(clients) : workload;
         List<Objective> objectives = Allowed.objectives(settings.get(Setting.OBJECTIVES));
@@ -119,10 +119,10 @@ public record Resolver(
 
     /** The settings that a command must state to repeat the test, with variables in place of secrets. */
     TestSettings inCommand() {
-        boolean usualClients = defaultClients().isUsual() && concurrency().equals(DefaultClients.USUAL);
+        boolean defaultCount = defaultClients().isDefault() && concurrency().equals(DefaultClients.DEFAULT);
         TestSettings all = settings.with(
                         Setting.NODES, nodes() == system.nodes().preset() ? null : nodes())
-                .with(Setting.CONCURRENCY, usualClients ? null : concurrency())
+                .with(Setting.CONCURRENCY, defaultCount ? null : concurrency())
                 .with(Setting.OPTIONS, new SecretOptions(system).inCommand(settings.get(Setting.OPTIONS)));
         return all.without(Setting.all().stream()
                 .filter(setting -> isImplied(setting, all))
@@ -166,7 +166,7 @@ public record Resolver(
     private Workload<?> scheduledLoad(int clients) {
         try {
             return AskedFile.read(settings.get(Setting.SCHEDULE), clients)
-                    .<Workload<?>>map(asked -> asked.of(workload))
+                    .<Workload<?>>map(script -> script.of(workload))
                     .orElse(workload);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--schedule: " + e.getMessage(), e);

@@ -29,16 +29,16 @@ record ScheduledFaults(Path file, FaultSelection selection) {
             }
         }
         List<Scheduled> scheduled = read();
-        Lacking lacking = selection
+        Lacking unsupported = selection
                 .provider()
-                .lacking(scheduled.stream().map(Scheduled::kind).distinct().toList());
+                .unsupported(scheduled.stream().map(Scheduled::kind).distinct().toList());
         for (Scheduled fault : scheduled) {
             selection.requireInjected("--schedule", fault.kind());
             selection.requireCertificates("--schedule", Faults.named(fault.kind(), selection.system()));
             FaultSelection.requireAvailable(
                     "--schedule: " + file + ": fault " + fault.number(),
                     fault.kind() + " " + fault.fault().shape(),
-                    lacking.of(fault.kind(), fault.fault().shape()));
+                    unsupported.of(fault.kind(), fault.fault().shape()));
         }
         TimingOptions.requireTriggers("--schedule", scheduled, selection);
         requireListed(scheduled);
@@ -50,9 +50,9 @@ record ScheduledFaults(Path file, FaultSelection selection) {
         selection.requireUse(all);
         for (FaultKind kind : Faults.available()) {
             int count = Collections.frequency(all, kind.name());
-            if (count > selection.most(kind)) {
+            if (count > selection.limit(kind)) {
                 throw new IllegalArgumentException("--schedule: " + file + " has " + count + " of kind " + kind.name()
-                        + ", and --option " + kind.listedBy().orElse("") + " lists " + selection.most(kind));
+                        + ", and --option " + kind.listedBy().orElse("") + " lists " + selection.limit(kind));
             }
         }
     }
@@ -67,7 +67,7 @@ record ScheduledFaults(Path file, FaultSelection selection) {
             String message = "--schedule: " + e.getMessage();
             throw endWithoutLimit(within)
                     .<IllegalArgumentException>map(
-                            end -> new TimeLimitException(message, end.plus(FaultPlanner.TO_RECOVER)))
+                            end -> new TimeLimitException(message, end.plus(FaultPlanner.RECOVERY_TIME)))
                     .orElseGet(() -> new IllegalArgumentException(message, e));
         }
     }

@@ -99,14 +99,14 @@ public final class TimingOptions {
     static FaultPlan addTo(FaultPlan plan, FaultSelection selection, Seed seed) {
         TestSettings settings = selection.settings();
         List<String> nodes = NodeNames.of(selection.nodes());
-        Pace pace = pace(settings, selection.system(), nodes.size());
+        Pace pacing = pace(settings, selection.system(), nodes.size());
         Duration limit = settings.get(Setting.TIME_LIMIT);
-        if (pace.firstFault().isNegative() || pace.firstFault().compareTo(limit) >= 0) {
+        if (pacing.firstFault().isNegative() || pacing.firstFault().compareTo(limit) >= 0) {
             throw new IllegalArgumentException("--first-fault: must be less than the --time-limit of "
-                    + Amounts.text(limit) + ", not " + Amounts.text(pace.firstFault()));
+                    + Amounts.text(limit) + ", not " + Amounts.text(pacing.firstFault()));
         }
         List<String> hittable = hittable(settings, selection.system(), nodes.size());
-        if (hittable.isEmpty() && (pace.traps() || pace.finalRestart())) {
+        if (hittable.isEmpty() && (pacing.traps() || pacing.finalRestart())) {
             throw new IllegalArgumentException(
                     "--targets: --trap and --final-restart need a target other than a follower or a link");
         }
@@ -118,7 +118,7 @@ public final class TimingOptions {
             Scheduled trap = TrapWords.read(
                     text,
                     number,
-                    pace.firstFault(),
+                    pacing.firstFault(),
                     only.filter(any -> selection.system() instanceof HasLeader),
                     nodes,
                     selection.system().topology(nodes),
@@ -127,12 +127,12 @@ public final class TimingOptions {
             entries.add(trap);
         }
         requireTriggers(Setting.TRAP.name(), entries, selection);
-        if (pace.sweeps()) {
+        if (pacing.sweeps()) {
             TrapWords.requireSweep(plan, selection);
         }
-        if (pace.finalRestart()) {
+        if (pacing.finalRestart()) {
             selection.requireKind(Setting.FINAL_RESTART.name(), "kill");
-            List<List<String>> turns = pace.mayHit().test(Set.copyOf(nodes))
+            List<List<String>> turns = pacing.mayHit().test(Set.copyOf(nodes))
                     ? List.of(nodes)
                     : hittable.stream().map(List::of).toList();
             for (int i = 0; i < turns.size(); i++) {

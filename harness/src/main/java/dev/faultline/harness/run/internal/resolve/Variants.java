@@ -29,12 +29,12 @@ final class Variants {
             FaultPlan one = FaultPlan.mixOf(
                     List.of(shares.get(i)), targets, plan.gap(), Duration.ofNanos(1), seed.fork("spare " + i));
             FaultPlan longer = joined(whole, one);
-            whole = lacking(longer) < lacking(whole) ? longer : whole;
+            whole = missing(longer) < missing(whole) ? longer : whole;
         }
         return whole;
     }
 
-    private long lacking(FaultPlan plan) {
+    private long missing(FaultPlan plan) {
         return byWord.values().stream()
                 .filter(kind -> numbersOf(kind, plan).isEmpty())
                 .count();

@@ -33,8 +33,8 @@ public final class RouteChecks implements AutoCloseable {
     public RouteChecks(Routing routing, SystemUnderTest system, Cluster cluster, List<Node> entry, Router router) {
         this.router = router;
         this.entry = List.copyOf(entry);
-        Duration least = routing == Routing.PRIMARY ? system.leaderApart() : system.healthApart();
-        this.interval = Collections.max(List.of(INTERVAL, least));
+        Duration min = routing == Routing.PRIMARY ? system.leaderApart() : system.healthApart();
+        this.interval = Collections.max(List.of(INTERVAL, min));
         if (routing == Routing.PRIMARY) {
             Runnable check = leaderCheck((HasLeader) system, cluster, system.topology(cluster.names()));
             check.run();

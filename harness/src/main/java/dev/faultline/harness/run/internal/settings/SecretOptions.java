@@ -28,13 +28,13 @@ public record SecretOptions(SystemUnderTest system) {
      */
     public Map<String, String> read(Map<String, String> given, Map<String, String> environment) {
         return replaced(given, (name, value) -> {
-            String meant = value.equals(reference(name)) ? environment.get(variable(name)) : value;
-            if (meant == null) {
+            String resolved = value.equals(reference(name)) ? environment.get(variable(name)) : value;
+            if (resolved == null) {
                 throw new IllegalArgumentException(
                         "--option " + name + ": the variable " + variable(name) + " is not set; export it");
             }
-            Secrets.addSetting(name, meant);
-            return meant;
+            Secrets.addSetting(name, resolved);
+            return resolved;
         });
     }
 

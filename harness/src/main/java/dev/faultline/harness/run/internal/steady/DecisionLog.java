@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class DecisionLog {
     private final Map<String, Deque<Decision>> toFollow = new HashMap<>();
-    private final Map<String, Deque<Decision>> made = new LinkedHashMap<>();
+    private final Map<String, Deque<Decision>> decided = new LinkedHashMap<>();
 
     /** @param recorded the decisions of the run that this one replays; empty for a new run */
     public DecisionLog(List<Decision> recorded) {
@@ -29,7 +29,7 @@ public final class DecisionLog {
 
     /** The same for an answer in nanoseconds. */
     public synchronized long decide(String question, long now, long byRules) {
-        Deque<Decision> earlier = on(question, made);
+        Deque<Decision> earlier = on(question, decided);
         Decision last = earlier.peekLast();
         int repeats = last != null && last.until() == now ? last.repeats() + 1 : 0;
         Deque<Decision> recorded = on(question, toFollow);
@@ -46,7 +46,7 @@ public final class DecisionLog {
 
     /** The decisions so far, by question and then by time. */
     public synchronized List<Decision> decisions() {
-        return made.values().stream().flatMap(Deque::stream).toList();
+        return decided.values().stream().flatMap(Deque::stream).toList();
     }
 
     private static Deque<Decision> on(String question, Map<String, Deque<Decision>> decisions) {

@@ -28,7 +28,7 @@ final class KindCounts {
     private static final double SHARE_MIN = 0.1;
 
     /** From this many requests on, the measured share is taken as the true one. */
-    private static final int MANY = 300;
+    private static final int LARGE_SAMPLE = 300;
 
     /** Errors may contain values or IDs, so only this many different ones are counted for each node. */
     private static final int ERRORS_MAX = 100;
@@ -74,8 +74,9 @@ final class KindCounts {
         long chances = byNode.values().stream().mapToLong(Requests::relapses).sum()
                 + Math.min(1, node.all().failed());
         double needed = Math.max(1, StrictMath.log1p((double) chances) / StrictMath.log(2) / tolerated);
-        double share =
-                node.all().sent() >= MANY ? node.all().share() : node.all().shareAtLeast();
+        double share = node.all().sent() >= LARGE_SAMPLE
+                ? node.all().share()
+                : node.all().shareAtLeast();
         return (double) node.servedInARow() >= needed || (!node.hasStopped() && share >= 1 - tolerated);
     }
 
@@ -96,22 +97,22 @@ final class KindCounts {
 
     /** The share of a node's requests that may fail at the end. It is the same for all nodes, because they may swap roles. */
     double toleratedAtEnd(double tolerated) {
-        double least = Collections.min(shares(tolerated));
-        return least == FLAWLESS_SHARE ? MARGIN : 1 - least + MARGIN;
+        double min = Collections.min(shares(tolerated));
+        return min == FLAWLESS_SHARE ? MARGIN : 1 - min + MARGIN;
     }
 
     /** The share that each serving node answers, largest first. It is never empty, because some node must serve. */
     List<Double> shares(double tolerated) {
-        double least = Math.max(SHARE_MIN, Math.min(FULL_SHARE, 1 - tolerated + MARGIN));
+        double min = Math.max(SHARE_MIN, Math.min(FULL_SHARE, 1 - tolerated + MARGIN));
         List<Double> shares = byNode.values().stream()
                 .filter(node -> serves(node, tolerated))
-                .map(node -> node.servedInARow() >= MANY / 3 && tolerated <= 0.1
+                .map(node -> node.servedInARow() >= LARGE_SAMPLE / 3 && tolerated <= 0.1
                         ? FLAWLESS_SHARE
-                        : Math.min(FULL_SHARE, Math.max(least, node.all().shareAtLeast())))
+                        : Math.min(FULL_SHARE, Math.max(min, node.all().shareAtLeast())))
                 .filter(share -> share > SHARE_MIN)
                 .sorted(Comparator.reverseOrder())
                 .toList();
-        return shares.isEmpty() ? List.of(least) : shares;
+        return shares.isEmpty() ? List.of(min) : shares;
     }
 
     /**
@@ -122,15 +123,15 @@ final class KindCounts {
         Map.Entry<String, Requests> best = Collections.max(
                 byNode.entrySet(),
                 Comparator.comparingDouble(node -> node.getValue().all().shareAtLeast()));
-        Attempts ofBest = best.getValue().all();
-        Attempts ofEquals = byNode.values().stream()
+        Attempts bestCounts = best.getValue().all();
+        Attempts pooled = byNode.values().stream()
                 .map(Requests::all)
-                .filter(node ->
-                        (node.served() > 0 || ofBest.served() == 0) && node.shareAtMost() >= ofBest.shareAtLeast())
+                .filter(node -> (node.served() > 0 || bestCounts.served() == 0)
+                        && node.shareAtMost() >= bestCounts.shareAtLeast())
                 .reduce(Attempts.NONE, Attempts::plus);
-        String node = byNode.size() > 1 && ofEquals.equals(ofBest) ? best.getKey() : null;
-        return ofEquals.shareAtMost() < required
-                ? Optional.of(new Unhealthy(kind, node, ofEquals, commonestError(best.getKey())))
+        String node = byNode.size() > 1 && pooled.equals(bestCounts) ? best.getKey() : null;
+        return pooled.shareAtMost() < required
+                ? Optional.of(new Unhealthy(kind, node, pooled, commonestError(best.getKey())))
                 : Optional.empty();
     }
 

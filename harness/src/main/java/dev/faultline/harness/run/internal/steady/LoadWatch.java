@@ -20,7 +20,7 @@ public final class LoadWatch {
     private static final String NOT_CONNECTED = "not sent, no connection within";
 
     /** A follower may never let its clients connect, so the first fault waits only this long for them. */
-    private static final long TO_CONNECT_NANOS = 20_000_000_000L;
+    private static final long CONNECT_NANOS = 20_000_000_000L;
 
     private final Set<String> reads;
     private final Set<String> answers;
@@ -116,7 +116,7 @@ public final class LoadWatch {
 
     /** Whether the first fault may begin after it has waited this long. */
     public boolean isWarm(long waitedNanos) {
-        return steady.hasWaitedEnough(waitedNanos, starting.isEmpty() || waitedNanos >= TO_CONNECT_NANOS)
+        return steady.hasWaitedEnough(waitedNanos, starting.isEmpty() || waitedNanos >= CONNECT_NANOS)
                 && (rate == null || rate.isSettled(waitedNanos));
     }
 

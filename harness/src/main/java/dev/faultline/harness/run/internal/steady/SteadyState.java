@@ -23,7 +23,7 @@ public final class SteadyState {
     private static final int FAILURES_MIN = 3;
 
     /** A kind that does not occur among this many requests may be sent only at the start, so it is not awaited. */
-    private static final int REQUESTS_APART_MAX = 100;
+    private static final int REQUEST_GAP_MAX = 100;
 
     private final double tolerated;
     private final long limitNanos;
@@ -34,7 +34,7 @@ public final class SteadyState {
     private final Map<String, Long> sentInWarmUp = new HashMap<>();
 
     /** The last quarter of a wait that is running out, or else the time from the end of the warm-up to the first fault. */
-    private final Map<String, KindCounts> lately = new TreeMap<>();
+    private final Map<String, KindCounts> recent = new TreeMap<>();
 
     private List<Unhealthy> unhealthy = List.of();
     private boolean runningOut;
@@ -61,11 +61,11 @@ public final class SteadyState {
         // The first fault takes a while to begin, and an unbroken series of successes goes on counting until then.
         if (!hasEnded()
                 || (served
-                        && (!lately.containsKey(kind) || lately.get(kind).all().failed() == 0))) {
+                        && (!recent.containsKey(kind) || recent.get(kind).all().failed() == 0))) {
             warmUp.computeIfAbsent(kind, any -> new KindCounts()).add(node, served, error);
         }
         if (hasEnded() || runningOut) {
-            lately.computeIfAbsent(kind, any -> new KindCounts()).add(node, served, error);
+            recent.computeIfAbsent(kind, any -> new KindCounts()).add(node, served, error);
         }
     }
 
@@ -77,7 +77,7 @@ public final class SteadyState {
     public boolean hasWaitedEnough(long waitedNanos, boolean clientsReady) {
         runningOut = waitedNanos >= limitNanos / 4 * 3;
         if (waitedNanos >= limitNanos) {
-            unhealthy = lately.entrySet().stream()
+            unhealthy = recent.entrySet().stream()
                     .filter(kind -> kind.getValue().all().failed() >= FAILURES_MIN
                             && !counts(kind.getKey()).isSteady(tolerated))
                     .flatMap(kind -> kind.getValue().below(1 - tolerated, kind.getKey()).stream())
@@ -98,13 +98,13 @@ public final class SteadyState {
     private boolean isTooRare(String kind) {
         Attempts all = counts(kind).all();
         return (all.served() == 0 && all.sent() <= 2L * (nodes - 1))
-                || requests - latestRequest.getOrDefault(kind, 0L) > REQUESTS_APART_MAX;
+                || requests - latestRequest.getOrDefault(kind, 0L) > REQUEST_GAP_MAX;
     }
 
     /** Ends the warm-up, unless it has ended already. */
     public void end(long now) {
         if (!hasEnded()) {
-            lately.clear();
+            recent.clear();
             endedAt = now;
         }
     }
@@ -122,7 +122,7 @@ public final class SteadyState {
     public List<Unhealthy> unhealthy() {
         return !unhealthy.isEmpty() || !hasEnded()
                 ? unhealthy
-                : lately.entrySet().stream()
+                : recent.entrySet().stream()
                         .filter(kind ->
                                 outweighsWarmUp(kind.getKey(), kind.getValue().all()))
                         .flatMap(kind -> kind.getValue().below(1 - tolerated, kind.getKey()).stream())

@@ -58,7 +58,7 @@ final class CheckRules {
         results.add(new Result.Check(finding(violations, held, open), Cause.CHECK_FALSE));
         results.addAll(silences);
         Predicate<CheckHistory> optional = check -> check.isReported() && !check.has(Outcome.REQUIRED);
-        open.stream().filter(optional.negate()).map(CheckRules::doubt).forEach(results::add);
+        open.stream().filter(optional.negate()).map(CheckRules::unknown).forEach(results::add);
         names(held.stream())
                 .map(names -> (held.size() == 1 ? "the check " : "the checks ") + names + " held")
                 .ifPresent(clause -> results.addAll(List.of(new Result.Evidence(clause), new Result.Excuse(clause))));
@@ -137,7 +137,7 @@ final class CheckRules {
         return new Finding(CheckRecord.FINDING, verdict, details);
     }
 
-    private static Result doubt(CheckHistory check) {
+    private static Result unknown(CheckHistory check) {
         String subject = "the check " + check.quoted();
         CheckRecord last = check.last();
         if (check.when() == When.SOMETIMES && (check.isReported() || last.outcome() != Outcome.NO_ANSWER)) {

@@ -35,7 +35,7 @@ public final class FailedStartRule {
     public static final String GIVEN_UP = Cause.START_GIVEN_UP.code();
 
     private static final Pattern CAUSE = Pattern.compile("^Caused by: ");
-    private static final Pattern COMPLAINT = Pattern.compile("(?i)exception|error|fatal|panic");
+    private static final Pattern ERROR_LINE = Pattern.compile("(?i)exception|error|fatal|panic");
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. ).*");
     private static final int LINES_SHOWN = 8;
 
@@ -49,10 +49,10 @@ public final class FailedStartRule {
             return record.remarks().stream().<Result>map(Result.Remark::new).toList();
         }
         Failure first = failures.get(0);
-        String said = Stream.concat(firstError(first).stream(), complaint(first).stream())
+        String reason = Stream.concat(firstError(first).stream(), errorLine(first).stream())
                 .distinct()
                 .collect(Collectors.joining("; then: "));
-        String after = " after " + names.in(first.after()) + (said.isEmpty() ? "" : "; its log says: " + said);
+        String after = " after " + names.in(first.after()) + (reason.isEmpty() ? "" : "; its log says: " + reason);
         String node = names.in(first.node());
         List<Result> results = new ArrayList<>();
         Optional<Window> excuse = excuse(run, record);
@@ -97,7 +97,7 @@ public final class FailedStartRule {
     /** A program may give its reason without any word for an error, and different reasons must not share a symptom. */
     private static String symptom(StoredRun run, Failure failure) {
         List<String> lines = lines(failure);
-        return complaint(failure)
+        return errorLine(failure)
                 .orElse(
                         lines.isEmpty() || !run.behavior().explainsInDetail()
                                 ? "no error was logged"
@@ -163,8 +163,8 @@ public final class FailedStartRule {
     }
 
     /** The innermost cause of an exception says more than the line about the exit that follows it. */
-    private static Optional<String> complaint(Failure failure) {
-        return last(failure, CAUSE).or(() -> last(failure, COMPLAINT)).or(() -> firstError(failure));
+    private static Optional<String> errorLine(Failure failure) {
+        return last(failure, CAUSE).or(() -> last(failure, ERROR_LINE)).or(() -> firstError(failure));
     }
 
     private static Optional<String> firstError(Failure failure) {

@@ -25,7 +25,7 @@ final class FailoverRules {
                     boolean reads = run.load().failovers().get(fault.name()) == Failover.ONLY_READS;
                     String sentence = (reads ? "only reads succeeded during " : "no operation succeeded during ")
                             + title(fault)
-                            + ProgressInFaults.though(
+                            + ProgressInFaults.concession(
                                     fault.majority(), run.test().topology())
                             + (reads ? "; no write was accepted" : "; no failover completed")
                             + within;

@@ -90,16 +90,16 @@ final class Measurements {
                         run.ofWorkload().verdict()));
         metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null))
                 .withScaling(scaling());
-        Objectives byFigures = withoutGainFromWaits(Objectives.judge(wanted, metrics, run.faults(), folder));
+        Objectives byMetrics = withoutGainFromWaits(Objectives.judge(wanted, metrics, run.faults(), folder));
         Objectives unstarved = Starvation.of(run)
                 .map(starved -> starved.against(
-                        byFigures, new RunFigures(metrics, run.faults().faults()), test))
-                .orElse(byFigures);
+                        byMetrics, new RunFigures(metrics, run.faults().faults()), test))
+                .orElse(byMetrics);
         Objectives reached = UnreachedGroups.against(unstarved, run);
         objectives = run.replicas().map(replicas -> replicas.against(reached)).orElse(reached);
         whyUndecided = !reached.equals(unstarved)
                 ? Cause.GROUP_NOT_REACHED
-                : unstarved.equals(byFigures) ? Cause.OBJECTIVE_UNDECIDED : Cause.CPU_STARVED;
+                : unstarved.equals(byMetrics) ? Cause.OBJECTIVE_UNDECIDED : Cause.CPU_STARVED;
     }
 
     /** The requests of a wait can dilute an outage, so a ratio or a latency must also be met without them. */

@@ -23,6 +23,6 @@ final class NoSuccessReason {
                 .forEach(operation -> errors.merge(String.valueOf(operation.error()), 1L, Long::sum));
         return errors.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
-                .map(most -> most.getValue() + " of " + operations.size() + " operations ended with: " + most.getKey());
+                .map(top -> top.getValue() + " of " + operations.size() + " operations ended with: " + top.getKey());
     }
 }

@@ -51,12 +51,16 @@ final class ProgressInFaults implements ProgressRule {
         topology = test.topology();
         List<Window> brief = new ArrayList<>();
         for (Window window : faults.faults()) {
-            if (!keepsItsMajority(window) || start(window) >= test.timeLimitSeconds() * 1e9) {
+            if (!keepsMajority(window) || start(window) >= test.timeLimitSeconds() * 1e9) {
                 continue;
             }
             if (!isBrief(window, test)) {
                 demands.add(new Demand(
-                        start(window), end(window), window.majority(), told(window) + failover(window), window.name()));
+                        start(window),
+                        end(window),
+                        window.majority(),
+                        describe(window) + failover(window),
+                        window.name()));
             } else if (window.segments().isEmpty()) {
                 brief.add(window);
             }
@@ -79,7 +83,7 @@ final class ProgressInFaults implements ProgressRule {
     }
 
     /** Whether it leaves a majority, and no other fault takes a node from that. */
-    private static boolean keepsItsMajority(Window window) {
+    private static boolean keepsMajority(Window window) {
         return !window.majority().isEmpty()
                 && window.majorityDuring(Long.MIN_VALUE, Long.MAX_VALUE).equals(window.majority());
     }
@@ -94,7 +98,7 @@ final class ProgressInFaults implements ProgressRule {
                 start(brief.get(0)),
                 end(brief.get(brief.size() - 1)),
                 majorities,
-                told(brief.get(0)) + more,
+                describe(brief.get(0)) + more,
                 brief.get(0).name());
     }
 
@@ -137,11 +141,11 @@ final class ProgressInFaults implements ProgressRule {
                 .toList();
     }
 
-    private String told(Window window) {
-        return window.name() + " (" + window.summary() + ")" + though(window.majority(), topology);
+    private String describe(Window window) {
+        return window.name() + " (" + window.summary() + ")" + concession(window.majority(), topology);
     }
 
-    static String though(List<String> majority, Topology topology) {
+    static String concession(List<String> majority, Topology topology) {
         String state = topology.groups().isEmpty()
                 ? "in a connected majority"
                 : "with a quorum in its group and a link to the groups that it calls";

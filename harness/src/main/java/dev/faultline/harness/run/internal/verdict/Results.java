@@ -33,7 +33,7 @@ public final class Results {
     /** The detail of that finding which marks an outage after the faults. A run that is INVALID lists no such cause. */
     public static final String OUTAGE = "outage after the faults";
 
-    private static final int DOUBTS_IN_SENTENCE = 5;
+    private static final int CAUSES_IN_SENTENCE = 5;
 
     /** After the workload's own, {@code verdict.json} lists these findings first. The first violation among them explains an INVALID. */
     private static final List<String> FIRST_FINDINGS =
@@ -46,7 +46,7 @@ public final class Results {
         this.claims = claims;
         List<Finding> findings =
                 new ArrayList<>(all(Check.class).map(Check::finding).toList());
-        findings.add(withDoubts(proofDetails));
+        findings.add(withCauses(proofDetails));
         findings.subList(1, findings.size()).sort(Comparator.comparing(Results::position));
         this.judgement = new Judgement(findings);
     }
@@ -69,14 +69,14 @@ public final class Results {
         return claims.stream().flatMap(claim -> claim.all(type));
     }
 
-    private Finding withDoubts(Map<String, Object> proofDetails) {
-        List<String> doubts = all(Doubt.class)
+    private Finding withCauses(Map<String, Object> proofDetails) {
+        List<String> causes = all(Doubt.class)
                 .sorted(Comparator.comparing(Doubt::cause))
                 .map(Doubt::sentence)
                 .toList();
         Map<String, Object> details = new LinkedHashMap<>(proofDetails);
-        details.put("causes", doubts);
-        if (!doubts.isEmpty() && claims.stream().anyMatch(claim -> claim.state() == State.VIOLATED)) {
+        details.put("causes", causes);
+        if (!causes.isEmpty() && claims.stream().anyMatch(claim -> claim.state() == State.VIOLATED)) {
             details.put(
                     Symptoms.DOUBTS,
                     all(Doubt.class)
@@ -89,13 +89,13 @@ public final class Results {
                         doubt.cause() == Cause.OUTAGE_AFTER_FAULTS || doubt.cause() == Cause.MEMBER_NOT_SERVING)) {
             details.put(OUTAGE, true);
         }
-        return new Finding(PROOF, doubts.isEmpty() ? Verdict.valid() : Verdict.unknown(joined(doubts)), details);
+        return new Finding(PROOF, causes.isEmpty() ? Verdict.valid() : Verdict.unknown(joined(causes)), details);
     }
 
     /** Joins the doubts into one sentence, and truncates a long list. */
-    static String joined(List<String> doubts) {
-        String first = String.join("; ", doubts.subList(0, Math.min(DOUBTS_IN_SENTENCE, doubts.size())));
-        int more = doubts.size() - DOUBTS_IN_SENTENCE;
+    static String joined(List<String> causes) {
+        String first = String.join("; ", causes.subList(0, Math.min(CAUSES_IN_SENTENCE, causes.size())));
+        int more = causes.size() - CAUSES_IN_SENTENCE;
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 

@@ -79,7 +79,7 @@ final class SegmentDemands {
                 .map(fault -> fault.name() + " (" + fault.summary() + ")")
                 .collect(Collectors.joining(" and "));
         String during =
-                faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.though(segment.majority(), topology);
+                faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.concession(segment.majority(), topology);
         return Optional.of(new Demand(
                 from, to, segment.majority(), during, segment.faults().get(0)));
     }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** Finds a kind of operation, such as writes, that stopped working for good while others, such as the final reads, succeed. */
 final class StalledOperations {
     /** The number of recent operations of a kind that show whether some of them still fail. */
-    private static final int LATEST = 40;
+    private static final int RECENT_COUNT = 40;
 
     /** @param error whether it failed in a way that its node did not just before the first fault, as a standby does */
     private record Attempt(Operation operation, boolean served, boolean error) {
@@ -42,20 +42,20 @@ final class StalledOperations {
         faults = record.faults();
         firstFault = faults.stream().mapToLong(Window::injectStart).min().orElse(Long.MAX_VALUE);
         lastHeal = UnexplainedErrors.lastHeal(record);
-        Map<List<String>, Set<String>> usualRefusals = new HashMap<>();
+        Map<List<String>, Set<String>> baselineRefusals = new HashMap<>();
         for (Operation operation : history.operations()) {
             Reply reply = Reply.to(operation, answers);
             String kind = RequestKind.of(operation);
             String error = String.valueOf(operation.error());
-            Set<String> usual = usualRefusals.computeIfAbsent(
+            Set<String> baseline = baselineRefusals.computeIfAbsent(
                     List.of(String.valueOf(operation.node()), kind), any -> new HashSet<>());
             if (operation.completedAt() < firstFault && reply.serves()) {
-                usual.clear();
+                baseline.clear();
             } else if (operation.completedAt() < firstFault && reply == Reply.REFUSED) {
-                usual.add(error);
+                baseline.add(error);
             }
-            boolean unusual = reply == Reply.UNKNOWN || (reply == Reply.REFUSED && !usual.contains(error));
-            byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(new Attempt(operation, reply.serves(), unusual));
+            boolean isNew = reply == Reply.UNKNOWN || (reply == Reply.REFUSED && !baseline.contains(error));
+            byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(new Attempt(operation, reply.serves(), isNew));
         }
         byKind.values().removeIf(attempts -> attempts.stream().noneMatch(Attempt::served));
     }
@@ -67,7 +67,7 @@ final class StalledOperations {
      * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
     Optional<String> outage(Duration failover) {
-        long excused = faults.isEmpty() ? 0 : failover.toNanos();
+        long grace = faults.isEmpty() ? 0 : failover.toNanos();
         for (Map.Entry<String, List<Attempt>> kind : byKind.entrySet()) {
             List<Attempt> errors = lastErrors(kind.getValue());
             Collection<List<Attempt>> gaps = errors.stream()
@@ -75,7 +75,7 @@ final class StalledOperations {
                     .values();
             List<Long> unserved = gaps.stream()
                     .map(gap -> unservedNanos(gap, kind.getValue()))
-                    .dropWhile(span -> span <= excused)
+                    .dropWhile(span -> span <= grace)
                     .toList();
             long nanos = unserved.size() > 1
                     ? unserved.stream().mapToLong(Long::longValue).sum()
@@ -84,7 +84,7 @@ final class StalledOperations {
                                     gap.get(gap.size() - 1).began() - gap.get(0).began())
                             .max()
                             .orElse(0);
-            if (nanos > excused + (unserved.size() > 1 ? excused : UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX)) {
+            if (nanos > grace + (unserved.size() > 1 ? grace : UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX)) {
                 return Optional.of(String.format(
                         Locale.ROOT,
                         "no %s succeeded in its last %.1f s without a fault; the last one ended with: %s",
@@ -153,7 +153,9 @@ final class StalledOperations {
                     .filter(attempt -> attempt.operation().completedAt() < firstFault)
                     .toList());
             long failed = late.stream().filter(Attempt::error).count();
-            if (failed >= LATEST / 4 && !before.isEmpty() && before.stream().allMatch(Attempt::served)) {
+            if (failed >= RECENT_COUNT / 4
+                    && !before.isEmpty()
+                    && before.stream().allMatch(Attempt::served)) {
                 return Optional.of(
                         failed + " of the last " + late.size() + " " + kind.getKey() + " operations ended with"
                                 + " an error although all faults were healed, and none did before the first fault; set an"
@@ -164,6 +166,6 @@ final class StalledOperations {
     }
 
     private static List<Attempt> latest(List<Attempt> attempts) {
-        return attempts.subList(Math.max(0, attempts.size() - LATEST), attempts.size());
+        return attempts.subList(Math.max(0, attempts.size() - RECENT_COUNT), attempts.size());
     }
 }

@@ -56,7 +56,7 @@ public final class StoredRun {
     private final Workload<?> workload;
     private final Options options;
     private final RunFolder folder;
-    private final TestRecord asked;
+    private final TestRecord testRecord;
     private final LoadRecord load;
     private final OwnLoadRecord ownLoad;
     private final List<CheckHistory> checks;
@@ -100,11 +100,11 @@ public final class StoredRun {
         this.workload = workload;
         this.options = options;
         this.folder = folder;
-        asked = Json.read(folder.test(), TestRecord.class);
+        testRecord = Json.read(folder.test(), TestRecord.class);
         load = LoadRecord.read(folder);
         ownLoad = OwnLoadRecord.read(folder);
         checks = CheckHistory.of(CheckRecord.read(folder));
-        test = load.extend(asked);
+        test = load.extend(testRecord);
         faults = Files.exists(folder.faults())
                 ? RestartCounts.read(folder).addCrashesTo(Json.read(folder.faults(), FaultsRecord.class), test.system())
                 : new FaultsRecord(List.of(), null, List.of());
@@ -203,7 +203,7 @@ public final class StoredRun {
 
     /** A run is judged by the rules of its own release. */
     Behavior behavior() {
-        return Behavior.of(asked);
+        return Behavior.of(testRecord);
     }
 
     OwnLoadRecord ownLoad() {
@@ -231,7 +231,7 @@ public final class StoredRun {
         Offer offer = RunConditions.offer(test, folder);
         return offer == null || load.extendedTo() == null
                 ? offer
-                : offer.steadyAfter(Duration.ofNanos(Math.round(asked.timeLimitSeconds() * 1e9)));
+                : offer.steadyAfter(Duration.ofNanos(Math.round(testRecord.timeLimitSeconds() * 1e9)));
     }
 
     public FaultsRecord faults() {

@@ -87,14 +87,12 @@ final class ParticipantLeader implements Group.Service {
     }
 
     /** In two-phase commit, a participant that has voted yes can do nothing but wait. */
-    private void awaitDecision(Request.Prepare transaction, long patienceNanos) {
+    private void awaitDecision(Request.Prepare transaction, long timeoutNanos) {
         long timeout = options.timeoutNanos();
         if (options.commit() == ShardedOptions.Commit.THREE_PHASE) {
             // A live coordinator needs at most one timeout to collect the votes, and another to deliver the pre-commit.
             ifStillInDoubt(
-                    transaction,
-                    2 * timeout,
-                    new TerminationProtocol(term, transaction, patienceNanos, this::log)::run);
+                    transaction, 2 * timeout, new TerminationProtocol(term, transaction, timeoutNanos, this::log)::run);
         } else if (options.has(Bug.PARTICIPANT_ABORTS_ALONE)) {
             ifStillInDoubt(
                     transaction, timeout, () -> log(new Request.AbortIfUncertain(transaction.id()), state -> {}));

@@ -41,16 +41,16 @@ final class Saga implements Coordinator.Protocol {
      * The last step is the pivot: once it has run, the saga is never undone. A deposit that others may have spent thus
      * needs no compensation. The orchestrator therefore waits for the last step's answer for as long as it takes.
      */
-    private void act(int index, long patienceNanos) {
+    private void act(int index, long waitNanos) {
         if (index == steps.size()) {
             coordinator.decide(id, Outcome.OK, this::complete);
             return;
         }
         Request.Step step = steps.get(index);
-        Calls.Caller caller = term.within(index == steps.size() - 1 ? Calls.FOREVER : patienceNanos);
+        Calls.Caller caller = term.within(index == steps.size() - 1 ? Calls.FOREVER : waitNanos);
         router.callOwner(caller, step.key(), new Request.Act(id, step), answer -> {
             if (answer == Outcome.OK) {
-                act(index + 1, patienceNanos);
+                act(index + 1, waitNanos);
             } else {
                 Outcome reason = answer == Outcome.REFUSED ? Outcome.REFUSED : Outcome.ABORTED;
                 coordinator.decide(id, reason, logged -> compensate(index));

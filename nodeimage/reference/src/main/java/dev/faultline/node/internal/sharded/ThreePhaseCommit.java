@@ -31,13 +31,12 @@ final class ThreePhaseCommit extends TwoPhaseCommit {
      * A participant that does not acknowledge has voted yes and counts as crashed, so the others commit without it. At
      * least one must acknowledge, or they could all recover as uncertain and abort.
      */
-    static void preCommit(
-            Term term, long patienceNanos, long id, List<Integer> participants, Consumer<Outcome> decide) {
-        term.within(patienceNanos).callAll(participants, group -> new Request.PreCommit(id), acks -> {
+    static void preCommit(Term term, long timeoutNanos, long id, List<Integer> participants, Consumer<Outcome> decide) {
+        term.within(timeoutNanos).callAll(participants, group -> new Request.PreCommit(id), acks -> {
             switch (TerminationProtocol.terminationRule(acks)) {
                 case OK, PRE_COMMITTED -> decide.accept(Outcome.OK);
                 case ABORTED -> decide.accept(Outcome.ABORTED);
-                default -> preCommit(term, patienceNanos, id, participants, decide);
+                default -> preCommit(term, timeoutNanos, id, participants, decide);
             }
         });
     }

@@ -60,7 +60,7 @@ final class BenchHarness {
         for (int rate : RATES) {
             byRate.put(rate, row(rate, eachRate, () -> {}));
         }
-        DryRun.Figures full = row(UNBOUNDED, time, this::lookAtHeap);
+        DryRun.Figures full = row(UNBOUNDED, time, this::sampleHeap);
         System.out.printf(
                 Locale.ROOT,
                 "%nAt full speed: %,d operations and %,d faults in %,.0f s, %,d MB of history.%n",
@@ -119,7 +119,7 @@ final class BenchHarness {
                 .run(shape, eachSecond);
     }
 
-    private void lookAtHeap() {
+    private void sampleHeap() {
         if (++seconds % Math.max(1, time.toSeconds() / HEAP_SAMPLES) == 0) {
             System.gc();
             heap.add(Heap.afterCollection());

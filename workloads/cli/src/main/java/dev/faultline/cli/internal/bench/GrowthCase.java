@@ -47,8 +47,8 @@ record GrowthCase(String options, String variant, Source source, Damage damage) 
 
     /** {@code register causal slightly broken}. */
     String name() {
-        String asked = options.replace(KEYED, "").replaceAll(" --\\S+", "");
-        return asked + (variant.isEmpty() ? "" : " " + variant) + " " + damage.words;
+        String given = options.replace(KEYED, "").replaceAll(" --\\S+", "");
+        return given + (variant.isEmpty() ? "" : " " + variant) + " " + damage.words;
     }
 
     List<String> checkOptions() {

@@ -91,13 +91,13 @@ final class Porcupine {
 
     /** @param repeat checks that count after the warm-up; 0 for a single cold one */
     private Times run(String model, Path file, Duration limit, int repeat) throws IOException, InterruptedException {
-        Duration patience = repeat == 0 ? Duration.ZERO : Timing.PATIENCE;
+        Duration timeout = repeat == 0 ? Duration.ZERO : Timing.TIMEOUT;
         List<String> command = new ArrayList<>(List.of(
                 program.toAbsolutePath().toString(), "-limit", limit.toMillis() + "ms", "-repeat", "" + repeat));
-        command.addAll(List.of("-patience", patience.toMillis() + "ms", model, file.toString()));
+        command.addAll(List.of("-patience", timeout.toMillis() + "ms", model, file.toString()));
         // The timeout covers the first check, the warm-up and the measured checks.
         TimedProcess ended = TimedProcess.run(
-                new ProcessBuilder(command), limit.plusSeconds(60).plus(patience.multipliedBy(repeat + 2L)));
+                new ProcessBuilder(command), limit.plusSeconds(60).plus(timeout.multipliedBy(repeat + 2L)));
         String[] words = ended.lines().size() == 1 ? ended.lastLine().split(" ") : new String[0];
         if (words.length != 3) {
             return new Times(

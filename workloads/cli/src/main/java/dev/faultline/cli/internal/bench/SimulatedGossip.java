@@ -21,16 +21,17 @@ final class SimulatedGossip implements SimulationCase.Simulation {
 
     @Override
     public SimulationCase.Passed run(Path folder, long seed) {
-        SortedMap<Integer, String> founders = new TreeMap<>();
+        SortedMap<Integer, String> initialMembers = new TreeMap<>();
         for (int node = 1; node <= NODES; node++) {
-            founders.put(node, "n" + node + ":7000");
+            initialMembers.put(node, "n" + node + ":7000");
         }
         GossipOptions options = GossipOptions.of(Settings.of(Map.of(), GossipOptions.NAMES));
         EventQueue agenda = new EventQueue();
         World world = new World(agenda, Dice.source(seed), WorldOptions.calm());
-        founders.keySet()
+        initialMembers
+                .keySet()
                 .forEach(node -> world.boot(
-                        node, () -> new PartProgram(env -> new GossipingNode(env, options, founders, Set.of()))));
+                        node, () -> new PartProgram(env -> new GossipingNode(env, options, initialMembers, Set.of()))));
         agenda.runUntil(NANOS);
         return new SimulationCase.Passed(NANOS, agenda.count() - agenda.size());
     }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 record Timing(String verdict, double coldMillis, double medianMillis) implements HasVerdict {
     /** A check whose first run takes longer is not repeated. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Stands for the verdict of a process that printed none. */
     static final String CRASHED = "crashed";
@@ -58,7 +58,7 @@ record Timing(String verdict, double coldMillis, double medianMillis) implements
     }
 
     boolean isWorthRepeating() {
-        return isDecided() && coldMillis <= PATIENCE.toMillis();
+        return isDecided() && coldMillis <= TIMEOUT.toMillis();
     }
 
     /** Whether the verdict is the expected one, or unknown. */
@@ -72,7 +72,7 @@ record Timing(String verdict, double coldMillis, double medianMillis) implements
         long began = clock.nanos();
         String verdict = check.get();
         long cold = clock.nanos() - began;
-        if (cold > PATIENCE.toNanos()) {
+        if (cold > TIMEOUT.toNanos()) {
             return new Timing(verdict, cold / 1e6, cold / 1e6);
         }
         for (int i = 0; i < WARM_UP; i++) {

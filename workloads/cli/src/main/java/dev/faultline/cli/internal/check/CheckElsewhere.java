@@ -63,7 +63,7 @@ final class CheckElsewhere {
     int judge(List<Path> files, Machines machines) throws IOException, InterruptedException {
         SpreadCheck spread = new SpreadCheck(machines, command, here);
         boolean divisible = SpreadCheck.ties(command).isPresent();
-        ExecutorService asking = Executors.newCachedThreadPool();
+        ExecutorService pool = Executors.newCachedThreadPool();
         Map<Integer, Future<byte[]>> sent = new HashMap<>();
         int worst = ExitCode.VALID;
         int ahead = 0;
@@ -75,14 +75,14 @@ final class CheckElsewhere {
                     if (isShared(file) && !(divisible && Files.size(file) > SplitHistory.GROUP_BYTES)) {
                         FileJudge.Order order = new FileJudge.Order(
                                 command.words(), file.toAbsolutePath().toString(), file.toString());
-                        sent.put(ahead, asking.submit(() -> machines.perform(FileJudge.class, Packed.of(order))));
+                        sent.put(ahead, pool.submit(() -> machines.perform(FileJudge.class, Packed.of(order))));
                     }
                 }
                 Path file = files.get(i);
                 Future<byte[]> answer = sent.remove(i);
                 int code = answer == null
                         ? command.output().print(file, isShared(file) ? spread::check : here, here, explanations)
-                        : tell(file, (FileJudge.Told) Packed.read(answer.get()));
+                        : report(file, (FileJudge.Told) Packed.read(answer.get()));
                 worst = ExitCode.worst(worst, code);
             }
             return worst;
@@ -90,7 +90,7 @@ final class CheckElsewhere {
             throw new IllegalStateException(
                     String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()), e);
         } finally {
-            asking.shutdownNow();
+            pool.shutdownNow();
         }
     }
 
@@ -101,15 +101,15 @@ final class CheckElsewhere {
                 && Stream.of("/dev/stdin", "/dev/fd", "/proc").noneMatch(file::startsWith);
     }
 
-    private int tell(Path file, FileJudge.Told told) throws IOException, InterruptedException {
-        if (told.code() == ExitCode.INVALID && explanations != null) {
+    private int report(Path file, FileJudge.Told result) throws IOException, InterruptedException {
+        if (result.code() == ExitCode.INVALID && explanations != null) {
             return command.output().print(file, here, here, explanations);
         }
-        command.out.print(told.out());
-        command.err.print(told.err());
+        command.out.print(result.out());
+        command.err.print(result.err());
         if (command.cases != null) {
-            told.cases().forEach(command.cases);
+            result.cases().forEach(command.cases);
         }
-        return told.code();
+        return result.code();
     }
 }

@@ -38,9 +38,9 @@ public record CheckOutput(
             String hint = check.hint(checked);
             List<String> ignoredFields = checked.ignoredFields(keyBy);
             out.println(asJson ? checked.json(hint, ignoredFields) : checked.line(hint));
-            List<String> story = checked.story(ignoredFields);
+            List<String> lines = checked.story(ignoredFields);
             if (!asJson) {
-                story.forEach(line -> out.println("  " + line));
+                lines.forEach(line -> out.println("  " + line));
             }
             Path page = explanations == null ? null : explanations.write(check, checked);
             if (page != null && !asJson) {
@@ -48,7 +48,7 @@ public record CheckOutput(
                         + page);
             }
             if (cases != null) {
-                cases.accept(testCase(checked, hint, story, page));
+                cases.accept(testCase(checked, hint, lines, page));
             }
             return ExitCode.of(checked.finding().verdict().word());
         } catch (HistoryFormatException e) {
@@ -59,7 +59,7 @@ public record CheckOutput(
     }
 
     private static TestCase testCase(
-            CheckedFile checked, @Nullable String hint, List<String> story, @Nullable Path page) {
+            CheckedFile checked, @Nullable String hint, List<String> lines, @Nullable Path page) {
         String verdict = checked.finding().verdict().word();
         String name = checked.file().toString();
         String summary = checked.line(hint).substring((name + "  " + verdict).length());
@@ -67,7 +67,7 @@ public record CheckOutput(
                 name,
                 Status.of(verdict, VerdictKind.VALID.word()),
                 TestCase.headline(verdict, summary.strip().replace("  ", "; ")),
-                story,
+                lines,
                 List.of(),
                 page == null ? "" : page.toString(),
                 "",

@@ -122,9 +122,9 @@ public record CheckedFile(
 
     /** The detected model and the explanation, which are printed below the verdict line. */
     List<String> story() {
-        List<String> story = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         if (prepared != null && prepared.detected().isPresent()) {
-            story.add("detected model: " + prepared.detected().get());
+            lines.add("detected model: " + prepared.detected().get());
         }
         Witness witness = witness();
         if (witness instanceof LinearizabilityWitness) {
@@ -133,23 +133,23 @@ public record CheckedFile(
                     .skip(1) // says no more than the line above
                     .filter(line -> !line.startsWith(OTHER_KEY))
                     .map(line -> cut(line.substring(2).replaceAll("(?<=\\S)  (?=\\S)", " ")))
-                    .forEach(story::add);
+                    .forEach(lines::add);
         } else if (witness != null) {
-            story.addAll(witness.story());
+            lines.addAll(witness.story());
         }
         if (finding.details().get(Finding.REMARK) instanceof String remark) {
-            story.add(cut(remark));
+            lines.add(cut(remark));
         }
         Origin.ReadsLeftOut reads = readsLeftOut();
         if (reads != null) {
-            story.add(reads.count()
+            lines.add(reads.count()
                     + (reads.count() == 1
                             ? " read was ignored; it failed with "
                             : " reads were ignored; the most common error was ")
                     + cut(Edn.print(reads.commonestError()))
                     + "; if this error means that the key had no value, pass part of its text as --field absent=TEXT");
         }
-        return story;
+        return lines;
     }
 
     /** The reads that a valid verdict does not cover, although they may show a lost key. */
@@ -243,16 +243,16 @@ public record CheckedFile(
 
     /** The lines below the verdict: the explanation, and then what was not checked. */
     List<String> story(List<String> ignoredFields) {
-        List<String> story = story();
+        List<String> lines = story();
         List<String> notChecked = notChecked(ignoredFields);
         if (!notChecked.isEmpty()) {
-            story.add(Finding.NOT_CHECKED + ": " + String.join("; ", notChecked));
+            lines.add(Finding.NOT_CHECKED + ": " + String.join("; ", notChecked));
         } else if (!ignoredFields.isEmpty()) {
-            story.add("ignored fields: " + listed(ignoredFields)
+            lines.add("ignored fields: " + listed(ignoredFields)
                     + "; if one of them matters, map it with --field MEANING=NAME");
         }
-        story.replaceAll(TerminalText::line);
-        return story;
+        lines.replaceAll(TerminalText::line);
+        return lines;
     }
 
     private static String listed(List<String> fields) {

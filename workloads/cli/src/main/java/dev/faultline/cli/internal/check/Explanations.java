@@ -40,10 +40,10 @@ final class Explanations {
         try {
             Files.createDirectories(folder);
             for (Path history : histories) {
-                Path beside = folder.resolve(String.valueOf(history.getFileName()));
-                if (Files.exists(history) && Files.exists(beside) && Files.isSameFile(history, beside)) {
+                Path sibling = folder.resolve(String.valueOf(history.getFileName()));
+                if (Files.exists(history) && Files.exists(sibling) && Files.isSameFile(history, sibling)) {
                     explanations.taken.add(
-                            beside.getFileName().toString().replaceFirst("\\.(json|html|results\\.edn)$", ""));
+                            sibling.getFileName().toString().replaceFirst("\\.(json|html|results\\.edn)$", ""));
                 }
             }
         } catch (IOException e) {

@@ -119,7 +119,7 @@ public final class FileCheck implements CheckOutput.Checking {
                 History read = read();
                 history = read;
                 parsed = clock.nanos();
-                return told(judge(read));
+                return result(runChecker(read));
             } catch (LimitedInput.Ended e) {
                 verdict = new Unknown(String.valueOf(e.getMessage()));
             } catch (IOException e) {
@@ -143,10 +143,10 @@ public final class FileCheck implements CheckOutput.Checking {
 
         /** The result so far. */
         CheckedFile known() {
-            return told(new Finding("known", verdict, Map.of()));
+            return result(new Finding("known", verdict, Map.of()));
         }
 
-        private CheckedFile told(Finding finding) {
+        private CheckedFile result(Finding finding) {
             long now = clock.nanos();
             long end = parsed == began ? now : parsed;
             return new CheckedFile(
@@ -167,7 +167,7 @@ public final class FileCheck implements CheckOutput.Checking {
             }
         }
 
-        private Finding judge(History read) throws IOException {
+        private Finding runChecker(History read) throws IOException {
             Budget within = budget;
             if (memory != null) {
                 long left = memory - read.bytes() - BYTES_PER_OPERATION * read.size() / 2;

@@ -55,16 +55,16 @@ final class FileHints {
             if (!operation.isOk()) {
                 continue;
             }
-            Object asked = key(history.event(operation.invokedRank()));
+            Object invokedKey = key(history.event(operation.invokedRank()));
             Object answered = key(history.event(operation.completedRank()));
-            if (asked != null && answered != null && !Objects.equals(asked, answered)) {
+            if (invokedKey != null && answered != null && !Objects.equals(invokedKey, answered)) {
                 throw History.wrong(
                         checked.file(),
                         ignored,
                         history.origin().spelling(),
                         operation.completedRank(),
                         "expected " + (keyBy.equals(KeyBy.VALUE_TUPLE) ? ":value" : keyBy.name()) + " to have the key "
-                                + Edn.print(asked) + ", on which process " + operation.process() + " had invoked "
+                                + Edn.print(invokedKey) + ", on which process " + operation.process() + " had invoked "
                                 + operation.function() + " (event " + operation.invokedRank() + "), not "
                                 + Edn.print(answered));
             }

@@ -54,8 +54,8 @@ final class FileJudge implements Function<byte[], byte[]> {
         }
     }
 
-    private static String named(ByteArrayOutputStream told, PrintStream by, Order order) {
+    private static String named(ByteArrayOutputStream output, PrintStream by, Order order) {
         by.flush();
-        return told.toString(StandardCharsets.UTF_8).replace(order.file(), order.name());
+        return output.toString(StandardCharsets.UTF_8).replace(order.file(), order.name());
     }
 }

@@ -32,12 +32,12 @@ final class GroupJudge implements BiFunction<byte[], List<byte[]>, byte[]> {
     record Order(List<String> words, Ties ties) implements Serializable {}
 
     @Override
-    public byte[] apply(byte[] packed, List<byte[]> dealt) {
+    public byte[] apply(byte[] packed, List<byte[]> chunks) {
         Order order = (Order) Packed.read(packed);
         CheckCommand command = CheckCommand.of(order.words());
         try (TemporaryFolder folder = TemporaryFolder.create("group")) {
             Path file = folder.path().resolve("history.edn");
-            SplitHistory.write(dealt, file);
+            SplitHistory.write(chunks, file);
             return Packed.of(Judged.of(command.fileCheck().check(file), refusable(command, order.ties())));
         } catch (HistoryFormatException e) {
             return Packed.of(Judged.malformed(e.expectation()));

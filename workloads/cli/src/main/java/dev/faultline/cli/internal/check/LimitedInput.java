@@ -9,11 +9,11 @@ import java.util.function.BooleanSupplier;
 /** An input stream that fails when the time limit or the memory limit is reached. */
 final class LimitedInput extends FilterInputStream {
     /** The number of bytes between two checks of the heap usage. */
-    private static final int BYTES_BETWEEN_LOOKS = 8 << 20;
+    private static final int BYTES_PER_CHECK = 8 << 20;
 
     private final BooleanSupplier late;
     private final long heapMax;
-    private long sinceLook;
+    private long sinceCheck;
 
     /** The heap usage, including garbage, that triggers the next collection. */
     private long alarming;
@@ -44,9 +44,9 @@ final class LimitedInput extends FilterInputStream {
             throw new Ended("the time limit was reached while reading the file");
         }
         int read = super.read(buffer, offset, length);
-        sinceLook += Math.max(0, read);
-        if (sinceLook >= BYTES_BETWEEN_LOOKS) {
-            sinceLook = 0;
+        sinceCheck += Math.max(0, read);
+        if (sinceCheck >= BYTES_PER_CHECK) {
+            sinceCheck = 0;
             requireMemory();
         }
         return read;

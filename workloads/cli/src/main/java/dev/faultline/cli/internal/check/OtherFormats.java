@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives advice for a rejected file that looks like a related format, such as a log or a checker's result. */
 final class OtherFormats {
-    private static final int LOOKED_AT = 4096;
+    private static final int HEAD_BYTES = 4096;
 
     private static final String TWO_EVENTS =
             "write two events for each call, of type invoke and of type ok, fail or info, in the order of their times,"
@@ -96,7 +96,7 @@ final class OtherFormats {
 
     private static String beginning(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LOOKED_AT), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return ""; // matches no pattern
         }

@@ -91,10 +91,10 @@ final class SpreadCheck {
         if (malformed.isPresent()) {
             throw new Indivisible(malformed.get().cause());
         }
-        CheckedFile told = first(groups, Judged.Kind.INVALID).isPresent()
+        CheckedFile result = first(groups, Judged.Kind.INVALID).isPresent()
                 ? explained(file, split, groups, ties)
                 : decided(file, split, groups);
-        return told.among(
+        return result.among(
                 split.operations(),
                 groups.stream().mapToLong(Judged::succeeded).sum(),
                 groups.stream().mapToDouble(Judged::parseMillis).sum(),

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 /** Shows the elapsed time of a slow check on a terminal, and erases it afterwards. */
 final class Ticking implements AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
-    private static final long PATIENCE_SECONDS = 2;
+    private static final long QUIET_SECONDS = 2;
 
     private final Path file;
     private final boolean terminal = Boolean.getBoolean("faultline.terminal");
-    private long shown = PATIENCE_SECONDS;
+    private long shown = QUIET_SECONDS;
 
     Ticking(Path file) {
         this.file = file;
@@ -27,7 +27,7 @@ final class Ticking implements AutoCloseable {
 
     @Override
     public void close() {
-        if (shown > PATIENCE_SECONDS) {
+        if (shown > QUIET_SECONDS) {
             System.err.print("\r\u001b[K");
             System.err.flush();
         }

@@ -38,7 +38,7 @@ public final class RunResult {
         if (expected != VerdictKind.VALID) {
             details.add("The expected verdict is " + expected + ".");
         }
-        details.addAll(story());
+        details.addAll(explanation());
         return new TestCase(
                 name,
                 status,
@@ -62,7 +62,7 @@ public final class RunResult {
                 .put("run", stored.map(run -> run.folder().path().toString()).orElse(null))
                 .put("report", report().orElse(null))
                 .put("command", command);
-        story().forEach(json.putArray("details")::add);
+        explanation().forEach(json.putArray("details")::add);
         ArrayNode codes = json.putArray("codes");
         ArrayNode notChecked = json.putArray("notChecked");
         stored.map(StoredRun::verdict).ifPresent(verdict -> {
@@ -76,14 +76,14 @@ public final class RunResult {
         return json.toString();
     }
 
-    private List<String> story() {
-        List<String> story = new ArrayList<>();
+    private List<String> explanation() {
+        List<String> lines = new ArrayList<>();
         stored.ifPresent(run -> {
-            FaultsLeftOut.warning(run.folder(), run.verdict()).ifPresent(story::add);
-            story.addAll(run.verdict().story());
-            run.verdict().advice().ifPresent(story::add);
+            FaultsLeftOut.warning(run.folder(), run.verdict()).ifPresent(lines::add);
+            lines.addAll(run.verdict().story());
+            run.verdict().advice().ifPresent(lines::add);
         });
-        return story;
+        return lines;
     }
 
     private Optional<String> report() {

@@ -12,8 +12,8 @@ public final class Places {
     /** The path relative to the working directory if it is inside it, and otherwise absolute. */
     public static Path fromHere(Path path) {
         Path here = Path.of("").toAbsolutePath();
-        Path there = path.toAbsolutePath().normalize();
-        return there.startsWith(here) ? here.relativize(there) : there;
+        Path absolute = path.toAbsolutePath().normalize();
+        return absolute.startsWith(here) ? here.relativize(absolute) : absolute;
     }
 
     /** The command that starts Faultline from the user's working directory. */
@@ -27,8 +27,9 @@ public final class Places {
      */
     public static String fromTop(Path file) {
         Path top = followed(Path.of(System.getProperty("faultline.home", ".")));
-        Path there = followed(file);
-        return (there.startsWith(top) && program().equals(FROM_TOP) ? top.relativize(there) : there).toString();
+        Path absolute = followed(file);
+        return (absolute.startsWith(top) && program().equals(FROM_TOP) ? top.relativize(absolute) : absolute)
+                .toString();
     }
 
     private static Path followed(Path path) {

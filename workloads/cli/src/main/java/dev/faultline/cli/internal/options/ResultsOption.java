@@ -19,22 +19,24 @@ public final class ResultsOption {
 
     /** The folder given, or {@code results} at the top of the project. */
     public Path folder() {
-        return given != null ? given : usual();
+        return given != null ? given : defaultPath();
     }
 
-    private static Path usual() {
+    private static Path defaultPath() {
         return Places.fromHere(Path.of(System.getProperty("faultline.home", "."), "results"));
     }
 
     /** The command of a run, with {@code --results} unless the run is stored in the default directory. */
     public static String addedTo(String command, Path results) {
         String directory = Places.fromTop(results);
-        return directory.equals(Places.fromTop(usual())) ? command : command + " --results " + Words.inShell(directory);
+        return directory.equals(Places.fromTop(defaultPath()))
+                ? command
+                : command + " --results " + Words.inShell(directory);
     }
 
     /** Resolves a run argument: a path, or {@code latest} or {@code current} in the results directory. */
-    public Path run(@Nullable Path asked) {
-        Path named = asked == null ? Path.of("current") : asked;
+    public Path run(@Nullable Path path) {
+        Path named = path == null ? Path.of("current") : path;
         boolean link = named.equals(Path.of("latest")) || named.equals(Path.of("current"));
         return link && !Files.exists(named) ? folder().resolve(named) : named;
     }

@@ -110,9 +110,9 @@ public final class AnalyzeCommand implements Callable<Integer> {
     /** Whether the final balances went unchecked only because that was the default until release 0.3. */
     private static boolean hasOldFinalBalances(TestRecord test) {
         String value = test.options().get(FINAL_BALANCES);
-        boolean listsItsOptions = test.command().contains(" --workload ");
+        boolean listsOptions = test.command().contains(" --workload ");
         return value == null
-                || (value.equals("no") && listsItsOptions && !test.command().contains(FINAL_BALANCES + "=no"));
+                || (value.equals("no") && listsOptions && !test.command().contains(FINAL_BALANCES + "=no"));
     }
 
     /** Resolves symbolic links, which may later point to another run. */

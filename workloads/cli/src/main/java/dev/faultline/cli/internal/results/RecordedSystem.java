@@ -54,7 +54,7 @@ record RecordedSystem(String name, List<Option> options) implements SystemUnderT
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return Optional.of("not here");
     }
 

@@ -158,27 +158,27 @@ public final class CapacityCommand implements Callable<Integer> {
         Seed seed = options.seed();
         ProviderSource source = options.source();
         if (!options.settings().has(Setting.CONCURRENCY)) {
-            Test usual = options.resolve(seed);
-            int group = usual.workload().group(MembersDown.entry(usual).size());
+            Test base = options.resolve(seed);
+            int group = base.workload().group(MembersDown.entry(base).size());
             options.set(Setting.CONCURRENCY, Integer.toString(Math.max(1, CLIENTS / group) * group));
         }
-        Test asked = options.resolve(seed);
-        Settings settings = settings(asked, source);
+        Test test = options.resolve(seed);
+        Settings settings = settings(test, source);
         // The objectives apply to each step, and the run as a whole misses them on purpose.
         options.set(Setting.OBJECTIVES, null);
         Map<MembersDown, Test> tests = new LinkedHashMap<>();
-        tests.put(MembersDown.named(List.of(), asked), options.resolve(seed));
+        tests.put(MembersDown.named(List.of(), test), options.resolve(seed));
         List<String> notes = new ArrayList<>();
-        MembersDown members = members(asked, notes);
+        MembersDown members = members(test, notes);
         if (!members.nodes().isEmpty()) {
             tests.put(members, killing(members, seed));
         }
-        console.line("Capacity of " + asked.system().name() + " under "
-                + asked.workload().name() + " · objectives "
+        console.line("Capacity of " + test.system().name() + " under "
+                + test.workload().name() + " · objectives "
                 + String.join(
                         ", ",
                         settings.objectives().stream().map(Object::toString).toList()) + " · "
-                + asked.shape().clients() + " requests in flight at most · seed " + seed.value());
+                + test.shape().clients() + " requests in flight at most · seed " + seed.value());
         notes.forEach(console::line);
         settings.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
         if (dryRun) {
@@ -186,10 +186,10 @@ public final class CapacityCommand implements Callable<Integer> {
             return ExitCode.VALID;
         }
         Path kept = results.writable();
-        return new CapacityRuns(settings, source, kept, command(asked), console).execute(tests);
+        return new CapacityRuns(settings, source, kept, command(test), console).execute(tests);
     }
 
-    private Settings settings(Test asked, ProviderSource source) {
+    private Settings settings(Test test, ProviderSource source) {
         if (cpus != null && !source.hasCapability(Capability.LOCAL_CONTAINERS)) {
             throw new IllegalArgumentException("--cpus: caps containers, so it needs the provider docker");
         }
@@ -197,24 +197,24 @@ public final class CapacityCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--max-rate: is required with --client, because the search overloads the service");
         }
-        double most = Objects.requireNonNullElse(maxRate, (double) MAX_RATE);
+        double max = Objects.requireNonNullElse(maxRate, (double) MAX_RATE);
         return new Settings(
-                Settings.objectives(asked.objectives()),
-                Objects.requireNonNullElse(startRate, Math.min(START_RATE, most)),
-                most,
+                Settings.objectives(test.objectives()),
+                Objects.requireNonNullElse(startRate, Math.min(START_RATE, max)),
+                max,
                 Amounts.duration("--step", step),
                 cpus,
                 atLeast);
     }
 
-    private MembersDown members(Test asked, List<String> notes) {
+    private MembersDown members(Test test, List<String> notes) {
         if (down != null) {
-            return MembersDown.named(down.equals("none") ? List.of() : Words.list(down), asked);
+            return MembersDown.named(down.equals("none") ? List.of() : Words.list(down), test);
         }
         if (options.client.url == null) {
-            notes.addAll(MembersDown.withoutSpare(asked));
+            notes.addAll(MembersDown.withoutSpare(test));
         }
-        return MembersDown.oneOfEachGroup(asked);
+        return MembersDown.oneOfEachGroup(test);
     }
 
     private Test killing(MembersDown members, Seed seed) {
@@ -233,8 +233,8 @@ public final class CapacityCommand implements Callable<Integer> {
     }
 
     /** The test's own words name the system and its secrets in a form that can be stored. */
-    private String command(Test asked) {
-        List<String> words = new ArrayList<>(asked.words());
+    private String command(Test test) {
+        List<String> words = new ArrayList<>(test.words());
         words.set(1, spec.name());
         int rate = words.indexOf("--rate");
         if (rate >= 0) {
@@ -247,6 +247,6 @@ public final class CapacityCommand implements Callable<Integer> {
             }
         }
         String command = Words.inShell(words);
-        return new SecretOptions(asked.system()).variables(command).around(command);
+        return new SecretOptions(test.system()).variables(command).around(command);
     }
 }

@@ -137,6 +137,6 @@ final class CapacityRuns {
         }
 
         @Override
-        public void running(Standing standing) {}
+        public void running(Standing status) {}
     }
 }

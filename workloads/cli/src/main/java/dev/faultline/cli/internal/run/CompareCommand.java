@@ -251,11 +251,11 @@ public final class CompareCommand implements Callable<Integer> {
                     return ExitCode.worst(worst, ExitCode.UNKNOWN);
                 }
                 IndependentRuns.End end = runs.run(test.getValue(), seed);
-                if (end instanceof IndependentRuns.Judged judged) {
-                    comparison.judged(test.getKey(), seed.value(), judged.folder(), Interrupted.isEnding());
+                if (end instanceof IndependentRuns.Judged checked) {
+                    comparison.judged(test.getKey(), seed.value(), checked.folder(), Interrupted.isEnding());
                     String expected =
                             test.getValue().settings().find(Setting.EXPECT).orElse(null);
-                    worst = ExitCode.worst(worst, ExitCode.of(judged.verdict().verdict(), expected));
+                    worst = ExitCode.worst(worst, ExitCode.of(checked.verdict().verdict(), expected));
                 } else if (end instanceof IndependentRuns.Crashed crashed) {
                     comparison.crashed(test.getKey(), seed.value(), crashed.why());
                     worst = ExitCode.worst(worst, ExitCode.UNKNOWN);

@@ -32,23 +32,23 @@ public final class DraftedTests implements Draft.Tests {
     private static final int NAME_BYTES = 8;
 
     private final TestOptions options;
-    private final Function<List<String>, Map<String, String>> lacking;
+    private final Function<List<String>, Map<String, String>> unsupported;
     private final Path schedules;
     private final SweepExecutor.Kept kept;
-    private final IdentityHashMap<Test, Path> made = new IdentityHashMap<>();
+    private final IdentityHashMap<Test, Path> created = new IdentityHashMap<>();
 
     /**
      * @param options the user's options
-     * @param lacking the faults that the machine does not allow
+     * @param unsupported the faults that the machine does not allow
      * @param kept selects the runs to store
      */
     public DraftedTests(
             TestOptions options,
-            Function<List<String>, Map<String, String>> lacking,
+            Function<List<String>, Map<String, String>> unsupported,
             Path results,
             SweepExecutor.Kept kept) {
         this.options = options;
-        this.lacking = lacking;
+        this.unsupported = unsupported;
         this.schedules = results.resolve("schedules");
         this.kept = kept;
     }
@@ -73,7 +73,7 @@ public final class DraftedTests implements Draft.Tests {
         try {
             Test test = resolved(draft, file);
             if (!before) {
-                made.put(test, file);
+                created.put(test, file);
             }
             return test;
         } catch (IllegalArgumentException e) {
@@ -89,8 +89,8 @@ public final class DraftedTests implements Draft.Tests {
         Map<String, Integer> counts = new HashMap<>();
         List<Scheduled> allowed = new ArrayList<>();
         for (Scheduled fault : faults) {
-            int most = options.settings().get(Setting.FAULT_LIMITS).getOrDefault(fault.kind(), Integer.MAX_VALUE);
-            if (counts.merge(fault.kind(), 1, Integer::sum) <= most) {
+            int max = options.settings().get(Setting.FAULT_LIMITS).getOrDefault(fault.kind(), Integer.MAX_VALUE);
+            if (counts.merge(fault.kind(), 1, Integer::sum) <= max) {
                 allowed.add(fault);
             }
         }
@@ -99,7 +99,7 @@ public final class DraftedTests implements Draft.Tests {
 
     @Override
     public synchronized void over(Test test, Outcome outcome) {
-        Path file = made.remove(test);
+        Path file = created.remove(test);
         if (file != null && !kept.test(outcome)) {
             remove(file);
         }
@@ -124,7 +124,7 @@ public final class DraftedTests implements Draft.Tests {
         settings = overridden(settings, Setting.FAULT_INTERVAL, draft.interval());
         settings = overridden(settings, Setting.FAULT_HOLD, draft.hold());
         return options.resolve(
-                schedule == null ? settings : settings.withOnlySchedule(schedule), draft.seed(), lacking);
+                schedule == null ? settings : settings.withOnlySchedule(schedule), draft.seed(), unsupported);
     }
 
     private static TestSettings overridden(TestSettings settings, Setting<Duration> setting, @Nullable Duration drawn) {

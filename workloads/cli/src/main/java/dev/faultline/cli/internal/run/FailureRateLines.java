@@ -11,7 +11,7 @@ final class FailureRateLines {
     private FailureRateLines() {}
 
     /** Whether the outcome counts towards the rate. An unexpected unknown verdict is neither a pass nor a failure. */
-    static boolean tells(Outcome outcome, VerdictKind expected) {
+    static boolean isConclusive(Outcome outcome, VerdictKind expected) {
         return outcome.kind() == expected || outcome.kind().isConclusive();
     }
 
@@ -22,16 +22,17 @@ final class FailureRateLines {
      * @param wanted the number of failures at which the runs stop
      */
     static List<String> lines(List<Outcome> outcomes, int wanted, VerdictKind expected) {
-        List<Outcome> telling =
-                outcomes.stream().filter(outcome -> tells(outcome, expected)).toList();
+        List<Outcome> conclusive = outcomes.stream()
+                .filter(outcome -> isConclusive(outcome, expected))
+                .toList();
         List<String> lines = new ArrayList<>();
-        if (telling.isEmpty()) {
+        if (conclusive.isEmpty()) {
             lines.add("the failure rate is unknown: no run had a definite verdict");
         } else {
-            lines.add(FailureRate.upTo(wanted, telling, outcome -> outcome.kind() != expected)
+            lines.add(FailureRate.upTo(wanted, conclusive, outcome -> outcome.kind() != expected)
                     .words());
         }
-        int silent = outcomes.size() - telling.size();
+        int silent = outcomes.size() - conclusive.size();
         if (silent > 0) {
             lines.add("not counted: " + silent + (silent == 1 ? " run" : " runs") + " with an unknown verdict");
         }

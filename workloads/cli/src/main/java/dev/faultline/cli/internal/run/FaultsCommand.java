@@ -138,19 +138,19 @@ public final class FaultsCommand implements Callable<Integer> {
         if (budget != null) {
             throw new IllegalArgumentException("--budget: applies only to --pairs; remove it");
         }
-        Test asked = test();
+        Test base = test();
         Path kept = results.writable();
-        ProviderSource source = classPath.defaultProvider(asked.system());
-        Test before = test(asked.seed(), lacking(source));
+        ProviderSource source = classPath.defaultProvider(base.system());
+        Test before = test(base.seed(), unsupported(source));
         console.line(Telling.headline(before, source.name()));
         Provider provider = source.ready(before.system().image(before.options()), console);
-        Test test = test(asked.seed(), lacking(source)); // what the machine lacks is known for certain only now
-        new Lacking(lacking(source).apply(asked.faults()))
-                .leftOut(asked.faults())
+        Test test = test(base.seed(), unsupported(source)); // what the machine lacks is known for certain only now
+        new Lacking(unsupported(source).apply(base.faults()))
+                .leftOut(base.faults())
                 .forEach(console::line);
-        SingleRun trial = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
-        trial.execute();
-        RunFolder folder = new RunFolder(trial.folder().orElseThrow());
+        SingleRun run = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
+        run.execute();
+        RunFolder folder = new RunFolder(run.folder().orElseThrow());
         ServiceNames names =
                 new ServiceNames(Json.read(folder.test(), TestRecord.class).topology());
         FaultsRecord record = names.in(Json.read(folder.faults(), FaultsRecord.class));
@@ -160,13 +160,13 @@ public final class FaultsCommand implements Callable<Integer> {
 
     private int callPairs() throws InterruptedException {
         Duration time = Amounts.positive("--budget", budget == null ? "1h" : budget);
-        Test asked = test(); // validates all options
+        Test base = test(); // validates all options
         Path kept = results.writable();
-        ProviderSource source = classPath.defaultProvider(asked.system());
-        Provider provider = source.ready(asked.system().image(asked.options()), console);
-        Test once = test(asked.seed(), lacking(source));
-        new Lacking(lacking(source).apply(asked.faults()))
-                .leftOut(asked.faults())
+        ProviderSource source = classPath.defaultProvider(base.system());
+        Provider provider = source.ready(base.system().image(base.options()), console);
+        Test once = test(base.seed(), unsupported(source));
+        new Lacking(unsupported(source).apply(base.faults()))
+                .leftOut(base.faults())
                 .forEach(console::line);
         List<FaultShape> shapes = once.plan().faults().stream()
                 .map(Planned.class::cast)
@@ -176,20 +176,20 @@ public final class FaultsCommand implements Callable<Integer> {
                 recordOf(once),
                 once.shape().nodes(),
                 shapes,
-                () -> builder(once.system(), lacking(source)),
+                () -> builder(once.system(), unsupported(source)),
                 once.seed(),
                 kept,
                 console);
         return runs.execute(provider, time);
     }
 
-    private Function<List<String>, Map<String, String>> lacking(ProviderSource source) {
+    private Function<List<String>, Map<String, String>> unsupported(ProviderSource source) {
         return kinds -> {
-            Map<String, String> lacking = new TreeMap<>(source.lacking(kinds));
+            Map<String, String> unsupported = new TreeMap<>(source.lacking(kinds));
             if (named().isEmpty() && source instanceof KubernetesSource cluster) {
-                cluster.onlyIfNamed().forEach(lacking::putIfAbsent);
+                cluster.onlyIfNamed().forEach(unsupported::putIfAbsent);
             }
-            return lacking;
+            return unsupported;
         };
     }
 
@@ -211,16 +211,16 @@ public final class FaultsCommand implements Callable<Integer> {
         return test(seed == null ? Seed.fresh() : new Seed(seed), kinds -> Map.of());
     }
 
-    private Test test(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
+    private Test test(Seed chosen, Function<List<String>, Map<String, String>> unsupported) {
         SystemUnderTest resolved = kubernetes.system(system, null, classPath).orElseGet(() -> classPath.system(system));
-        TestBuilder builder = builder(resolved, lacking).faults(named()).eachFaultOnce();
+        TestBuilder builder = builder(resolved, unsupported).faults(named()).eachFaultOnce();
         if (nodes != null) {
             builder.nodes(nodes);
         }
         return builder.build(chosen);
     }
 
-    private TestBuilder builder(SystemUnderTest resolved, Function<List<String>, Map<String, String>> lacking) {
+    private TestBuilder builder(SystemUnderTest resolved, Function<List<String>, Map<String, String>> unsupported) {
         ProviderSource source = classPath.defaultProvider(resolved);
         Workload<?> workload = classPath.workloads().values().stream()
                 .filter(candidate -> candidate.canBeTriedOn(resolved))
@@ -233,7 +233,7 @@ public final class FaultsCommand implements Callable<Integer> {
         TestBuilder builder = new TestBuilder(resolved, workload)
                 .provider(source)
                 .where(kubernetes.words())
-                .lacking(lacking)
+                .lacking(unsupported)
                 .calledAs(Places.program(), classPath.fromAnywhere());
         options.forEach(builder::option);
         if (rate != null) {

@@ -34,11 +34,11 @@ final class GuidedRuns {
     }
 
     /** Searches, and returns the outcome of every run. */
-    List<Outcome> execute(Test asked, Provider provider, int cores) throws InterruptedException {
+    List<Outcome> execute(Test test, Provider provider, int cores) throws InterruptedException {
         VerdictKind wanted = expected;
         SweepExecutor.Kept kept = outcome -> outcome.kind() != wanted && outcome.kind() != VerdictKind.UNKNOWN;
         DraftedTests drafted = new DraftedTests(options, kinds -> Map.of(), results, kept);
-        GuidedSearch search = new GuidedSearch(asked, until.runs(), asked.latency() == null, false, drafted);
+        GuidedSearch search = new GuidedSearch(test, until.runs(), test.latency() == null, false, drafted);
         SweepExecutor.Place here = Sweep.onThisMachine(provider, Clock.system(), cores, search);
         List<Outcome> outcomes = new ManyRuns(here, results, console, until, expected, kept).execute(search.tests());
         console.line(String.format(

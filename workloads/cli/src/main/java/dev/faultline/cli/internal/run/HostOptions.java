@@ -88,19 +88,19 @@ final class HostOptions {
     String data = "";
 
     /** The options whose values differ from their defaults. */
-    private Map<String, String> said() {
-        Map<String, String> said = new LinkedHashMap<>();
-        said.put("--hosts", hosts);
-        said.put("--ssh-user", user.equals(USER) ? "" : user);
-        said.put("--ssh-key", key);
-        said.put("--ssh-port", Integer.toString(port).equals(PORT) ? "" : Integer.toString(port));
-        said.put("--ssh-known-hosts", knownHosts);
-        said.put("--host-unit", unit);
-        said.put("--host-start", start);
-        said.put("--host-process", process);
-        said.put("--host-data", data);
-        said.values().removeIf(String::isEmpty);
-        return said;
+    private Map<String, String> given() {
+        Map<String, String> given = new LinkedHashMap<>();
+        given.put("--hosts", hosts);
+        given.put("--ssh-user", user.equals(USER) ? "" : user);
+        given.put("--ssh-key", key);
+        given.put("--ssh-port", Integer.toString(port).equals(PORT) ? "" : Integer.toString(port));
+        given.put("--ssh-known-hosts", knownHosts);
+        given.put("--host-unit", unit);
+        given.put("--host-start", start);
+        given.put("--host-process", process);
+        given.put("--host-data", data);
+        given.values().removeIf(String::isEmpty);
+        return given;
     }
 
     private HostChoice choice() {
@@ -117,7 +117,7 @@ final class HostOptions {
         if (source instanceof HostSource) {
             return new HostSource(choice());
         }
-        said().keySet().stream().findFirst().ifPresent(option -> {
+        given().keySet().stream().findFirst().ifPresent(option -> {
             throw new IllegalArgumentException(
                     option + ": applies only to --provider " + Hosts.NAME + ", not " + source.name());
         });
@@ -131,7 +131,7 @@ final class HostOptions {
 
     /** The options as command-line arguments. */
     List<String> words() {
-        return said().entrySet().stream()
+        return given().entrySet().stream()
                 .flatMap(option -> Stream.of(option.getKey(), option.getValue()))
                 .toList();
     }

@@ -55,12 +55,12 @@ final class IndependentRuns {
     End run(TestOptions options, Seed seed) throws InterruptedException {
         try {
             ProviderSource source = options.source();
-            Test asked = options.resolve(seed, source::lacking);
+            Test base = options.resolve(seed, source::lacking);
             console.line("");
-            console.line(Telling.headline(asked, source.name()));
-            Optional<String> image = asked.system().image(asked.options());
+            console.line(Telling.headline(base, source.name()));
+            Optional<String> image = base.system().image(base.options());
             Provider provider = providers.computeIfAbsent(
-                    List.of(source.name(), options.hosts.words(), asked.system().ownProvider(), image),
+                    List.of(source.name(), options.hosts.words(), base.system().ownProvider(), image),
                     any -> source.ready(image, preparation));
             if (Interrupted.isEnding()) {
                 return new Crashed("interrupted before the run started");

@@ -62,18 +62,18 @@ final class ManyRuns {
         long began = clock.nanos();
         List<Outcome> outcomes = sweep.run(tests, outcome -> {
             double seconds = (clock.nanos() - began) / 1e9;
-            heard(outcome, seconds);
+            onOutcome(outcome, seconds);
             if (until.reached(done, seconds, failed)) {
                 sweep.stop();
             }
         });
         double seconds = (clock.nanos() - began) / 1e9;
         Index.refresh(results, clock.wall());
-        tell(outcomes, seconds);
+        report(outcomes, seconds);
         return outcomes;
     }
 
-    private void heard(Outcome outcome, double seconds) {
+    private void onOutcome(Outcome outcome, double seconds) {
         done++;
         failed += until.failure().test(outcome) ? 1 : 0;
         verdicts.merge(outcome.verdict(), 1, Integer::sum);
@@ -93,7 +93,7 @@ final class ManyRuns {
                         .toList());
     }
 
-    private void tell(List<Outcome> outcomes, double seconds) throws InterruptedException {
+    private void report(List<Outcome> outcomes, double seconds) throws InterruptedException {
         boolean cutShort = outcomes.size() < until.runs() && !until.isOpen();
         String ran = outcomes.size() + (cutShort ? " of " + until.runs() : "") + " seeds";
         console.step("ran", ran + ": " + words(), Math.round(seconds * 1000));

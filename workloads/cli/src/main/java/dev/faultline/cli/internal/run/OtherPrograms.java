@@ -36,7 +36,7 @@ final class OtherPrograms {
     }
 
     /** Names the recorded and the current versions. */
-    static String told(ReplayRecord recorded, Test test) {
+    static String describe(ReplayRecord recorded, Test test) {
         return "recorded by version " + recorded.programVersion() + " of the node programs (Faultline "
                 + recorded.version() + "); this is version " + ReplayRecord.programVersion(test) + " (Faultline "
                 + Version.number() + ")";
@@ -53,7 +53,7 @@ final class OtherPrograms {
             console.line("now, with the same seed:   " + verdict(again.verdict()));
             Path schedule = again.folder().path().resolve("recorded-schedule.json");
             recorded.writeSchedule(schedule);
-            Optional<Test> test = RecordedTest.withFaultsAsTheyCame(recorded, schedule);
+            Optional<Test> test = RecordedTest.withExecutedFaults(recorded, schedule);
             if (test.isPresent()) {
                 try (Rerun faults = Rerun.of(test.get(), clock)) {
                     console.line("now, with the same faults: " + verdict(faults.verdict()));
@@ -62,25 +62,25 @@ final class OtherPrograms {
         }
         Optional<Path> kept = folder.map(RunFolder::schedule).filter(Files::isRegularFile);
         if (kept.isPresent()) {
-            RecordedTest.withFaultsAsTheyCame(recorded, kept.get())
+            RecordedTest.withExecutedFaults(recorded, kept.get())
                     .ifPresent(same -> console.line("to rerun these faults:     " + Words.inShell(same.words())));
         }
         if (trace.isWanted()) {
-            tellStored(trace);
+            printStored(trace);
         }
     }
 
-    private void tellStored(TraceOptions trace) throws IOException {
-        Optional<RunFolder> told = folder.filter(run -> Files.isRegularFile(run.story()));
-        if (told.isEmpty()) {
+    private void printStored(TraceOptions trace) throws IOException {
+        Optional<RunFolder> traced = folder.filter(run -> Files.isRegularFile(run.story()));
+        if (traced.isEmpty()) {
             console.line("no trace: the run has none stored, and only the version that recorded it can produce one");
             return;
         }
         console.line("");
         console.line("the stored trace:");
-        trace.print(trace.filter().applyTo(Json.read(told.get().story(), StoryRecord.class)), console);
+        trace.print(trace.filter().applyTo(Json.read(traced.get().story(), StoryRecord.class)), console);
         console.line("");
-        console.line("report: " + Report.write(told.get()));
+        console.line("report: " + Report.write(traced.get()));
     }
 
     private static String verdict(VerdictRecord verdict) {

@@ -34,7 +34,7 @@ final class PairsOfFaults {
     /** Keeps a run to about two minutes, which limits the cost of losing one. */
     private static final int PAIRS_EACH = 12;
 
-    private static final int TOLD_MAX = 20;
+    private static final int SHOWN_MAX = 20;
 
     private final String name;
     private final int nodes;
@@ -97,7 +97,7 @@ final class PairsOfFaults {
             throw new IllegalArgumentException("--budget: must allow for one run of about "
                     + chain.get().time().plus(Duration.ofSeconds(30)).toSeconds() + " s, not " + time.toSeconds());
         }
-        tell();
+        report();
         if (runs.record().runs() == runsBefore) {
             console.line(
                     "nothing was run, because earlier calls have tried all pairs; to start again, delete that file");
@@ -118,7 +118,7 @@ final class PairsOfFaults {
         return ExitCode.of(verdict.verdict());
     }
 
-    private void tell() {
+    private void report() {
         PairsRecord record = runs.record();
         console.line("");
         console.line(String.format(
@@ -130,7 +130,7 @@ final class PairsOfFaults {
                 record.runs(),
                 Places.fromHere(this.record)));
         List<Tried> failures = record.failures();
-        for (Tried failure : failures.subList(0, Math.min(TOLD_MAX, failures.size()))) {
+        for (Tried failure : failures.subList(0, Math.min(SHOWN_MAX, failures.size()))) {
             console.sentence("  " + failure.verdict() + "  " + failure.pair() + ": " + failure.why());
             console.command("    again: " + ResultsOption.addedTo(failure.again(), results));
         }

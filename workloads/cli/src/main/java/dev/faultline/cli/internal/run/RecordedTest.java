@@ -59,7 +59,7 @@ final class RecordedTest {
      * @param schedule a file with those faults
      * @return empty for a run of {@code faults}, which takes no schedule
      */
-    static Optional<Test> withFaultsAsTheyCame(ReplayRecord recorded, Path schedule) {
+    static Optional<Test> withExecutedFaults(ReplayRecord recorded, Path schedule) {
         if (!command(recorded.words()).equals("run")) {
             return Optional.empty();
         }
@@ -133,7 +133,7 @@ final class RecordedTest {
         }
         options.settings()
                 .find(Setting.SCHEDULE)
-                .ifPresent(schedule -> options.set(Setting.SCHEDULE, there(schedule, file)));
+                .ifPresent(schedule -> options.set(Setting.SCHEDULE, locate(schedule, file)));
         return options.resolve(options.seed());
     }
 
@@ -141,9 +141,9 @@ final class RecordedTest {
      * Paths in commands are relative to the project's root. A run that was moved uses the schedule in its own
      * directory.
      */
-    private static Path there(Path schedule, Path file) {
+    private static Path locate(Path schedule, Path file) {
         Path named = Path.of(System.getProperty("faultline.home", ".")).resolve(schedule);
-        Path beside = file.resolveSibling(schedule.endsWith(ShrunkTest.SCHEDULE) ? ShrunkTest.SCHEDULE : "asked.json");
-        return !Files.exists(named) && Files.exists(beside) ? beside : named;
+        Path sibling = file.resolveSibling(schedule.endsWith(ShrunkTest.SCHEDULE) ? ShrunkTest.SCHEDULE : "asked.json");
+        return !Files.exists(named) && Files.exists(sibling) ? sibling : named;
     }
 }

@@ -78,7 +78,7 @@ public final class ReplayCommand implements Callable<Integer> {
         console.line(Telling.headline(test, SimulationSource.NAME));
         boolean sameCode = recorded.ofThisVersion(test);
         if (!sameCode) {
-            console.line(OtherPrograms.told(recorded, test));
+            console.line(OtherPrograms.describe(recorded, test));
         }
         Test exact = RecordedTest.withDecisions(test, recorded);
         try (Rerun again = Rerun.of(exact, clock)) {
@@ -98,7 +98,7 @@ public final class ReplayCommand implements Callable<Integer> {
             }
             console.line(comparison.identical());
             if (traced) {
-                tell(exact, again, folder, clock, console);
+                report(exact, again, folder, clock, console);
             }
             return ExitCode.VALID;
         }
@@ -108,10 +108,10 @@ public final class ReplayCommand implements Callable<Integer> {
     private Path recipe() {
         Path named = results.run(run);
         try {
-            Path there = named.toRealPath();
-            Path file = Files.isDirectory(there) ? new RunFolder(there).recipe() : there;
+            Path real = named.toRealPath();
+            Path file = Files.isDirectory(real) ? new RunFolder(real).recipe() : real;
             if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException("RUN: " + Places.fromHere(there)
+                throw new IllegalArgumentException("RUN: " + Places.fromHere(real)
                         + " has no replay.json: only simulated runs with an invalid or unknown verdict have one");
             }
             return Places.fromHere(file);
@@ -120,13 +120,13 @@ public final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(Test test, Rerun again, Optional<RunFolder> folder, Clock clock, Console console)
+    private void report(Test test, Rerun again, Optional<RunFolder> folder, Clock clock, Console console)
             throws IOException, InterruptedException {
-        StoryRecord story = new Failure(test, again.folder()).trace(trace.filter(), clock);
+        StoryRecord traced = new Failure(test, again.folder()).trace(trace.filter(), clock);
         console.line("");
-        trace.print(story, console);
+        trace.print(traced, console);
         if (folder.isPresent() && trace.filter().equals(TraceFilter.NONE)) {
-            Failure.show(folder.get(), story);
+            Failure.show(folder.get(), traced);
             console.line("");
             console.line("report: " + folder.get().report());
         }

@@ -211,8 +211,8 @@ public final class RunCommand implements Callable<Integer> {
     /** Checks all input before anything starts, and then executes the runs. */
     int execute(Seed first) throws InterruptedException {
         ProviderSource source = options.source();
-        Test asked = options.resolve(first);
-        reported = reporting.apply(asked);
+        Test test = options.resolve(first);
+        reported = reporting.apply(test);
         if (runs.isGuided() && options.settings().has(Setting.SCHEDULE)) {
             throw new IllegalArgumentException(
                     "--search: guided generates its own schedules from --faults; remove --schedule");
@@ -223,7 +223,7 @@ public final class RunCommand implements Callable<Integer> {
                         "--search: guided generates its own schedules from --faults; remove " + setting);
             }
         }
-        if (dryRun && asked.expect() != null) {
+        if (dryRun && test.expect() != null) {
             throw new IllegalArgumentException("--expect: a dry run has no verdict; remove --expect or --dry-run");
         }
         if (leaveRunning) {
@@ -237,15 +237,15 @@ public final class RunCommand implements Callable<Integer> {
         }
         Console console = console();
         reported.notes().forEach(console::sentence);
-        asked.objectives().forEach(objective -> objective.warning().ifPresent(console::sentence));
-        if ((dryRun || atOnce) && Boolean.TRUE.equals(asked.stopOnViolation())) {
+        test.objectives().forEach(objective -> objective.warning().ifPresent(console::sentence));
+        if ((dryRun || atOnce) && Boolean.TRUE.equals(test.stopOnViolation())) {
             // Runs that print their steps say this themselves.
-            LiveJudge.whyNot(asked.workload(), asked.options()).ifPresent(console::line);
+            LiveJudge.whyNot(test.workload(), test.options()).ifPresent(console::line);
         }
         if (dryRun) {
-            console.line(Telling.headline(asked, source.name()));
-            source.describeRun(
-                            lacking -> options.resolve(first, kinds -> lacking).faults())
+            console.line(Telling.headline(test, source.name()));
+            source.describeRun(unsupported ->
+                            options.resolve(first, kinds -> unsupported).faults())
                     .forEach(console::line);
             console.line(DRY_RUN);
             reported.cases().accept(TestCase.of(reported.name(), TestCase.Status.SKIPPED, DRY_RUN));
@@ -253,19 +253,19 @@ public final class RunCommand implements Callable<Integer> {
         }
         Path kept = results.writable();
         try {
-            return atOnce ? atOnce(source, asked, kept, console) : inTurn(source, asked, kept, console);
+            return atOnce ? atOnce(source, test, kept, console) : inTurn(source, test, kept, console);
         } catch (RuntimeException e) {
             if (!(e instanceof IllegalArgumentException)) {
-                reported.recordCrash(asked, e, kept);
+                reported.recordCrash(test, e, kept);
             }
             throw e;
         }
     }
 
     /** One for each seed. */
-    private Iterator<Test> tests(Seed first, Function<List<String>, Map<String, String>> lacking) {
-        return LongStream.range(0, runs.most())
-                .mapToObj(number -> options.resolve(new Seed(first.value() + number), lacking))
+    private Iterator<Test> tests(Seed first, Function<List<String>, Map<String, String>> unsupported) {
+        return LongStream.range(0, runs.runsMax())
+                .mapToObj(number -> options.resolve(new Seed(first.value() + number), unsupported))
                 .iterator();
     }
 
@@ -273,19 +273,19 @@ public final class RunCommand implements Callable<Integer> {
         return VerdictKind.expected(options.settings().find(Setting.EXPECT).orElse(null));
     }
 
-    private int atOnce(ProviderSource source, Test asked, Path kept, Console console) throws InterruptedException {
+    private int atOnce(ProviderSource source, Test test, Path kept, Console console) throws InterruptedException {
         VerdictKind expected = expected();
         StopCondition until =
                 runs.until(expected, outcome -> (!runs.isGuided() || isDecided(outcome)) && !reported.isMuted(outcome));
-        console.line(Telling.headline(asked, source.name()) + " · " + until.words());
+        console.line(Telling.headline(test, source.name()) + " · " + until.words());
         Provider provider = source.ready(Optional.empty(), console);
         int cores = Runtime.getRuntime().availableProcessors();
         if (runs.isGuided()) {
             List<Outcome> outcomes =
-                    new GuidedRuns(options, kept, console, until, expected).execute(asked, provider, cores);
+                    new GuidedRuns(options, kept, console, until, expected).execute(test, provider, cores);
             until.shortfall(outcomes, false).ifPresent(console::line);
             boolean decided = outcomes.stream().anyMatch(RunCommand::isDecided);
-            return exitCode(asked, outcomes, outcome -> !decided || isDecided(outcome));
+            return exitCode(test, outcomes, outcome -> !decided || isDecided(outcome));
         }
         SweepExecutor.Place here = Sweep.onThisMachine(provider, Clock.system(), cores);
         List<Outcome> outcomes = machines.sweep(
@@ -293,22 +293,22 @@ public final class RunCommand implements Callable<Integer> {
                 here,
                 kept,
                 place -> new ManyRuns(place, kept, console, until, expected, outcome -> outcome.kind() != expected)
-                        .execute(tests(asked.seed(), kinds -> Map.of())));
-        return summarize(asked, outcomes, console);
+                        .execute(tests(test.seed(), kinds -> Map.of())));
+        return summarize(test, outcomes, console);
     }
 
-    private int inTurn(ProviderSource source, Test asked, Path kept, Console console) throws InterruptedException {
-        console.line(Telling.headline(options.resolve(asked.seed(), source::lacking), source.name()));
-        Provider provider = source.ready(asked.system().image(asked.options()), console);
+    private int inTurn(ProviderSource source, Test test, Path kept, Console console) throws InterruptedException {
+        console.line(Telling.headline(options.resolve(test.seed(), source::lacking), source.name()));
+        Provider provider = source.ready(test.system().image(test.options()), console);
         // What the machine lacks is known for certain only now.
-        Test first = options.resolve(asked.seed(), source::lacking);
+        Test first = options.resolve(test.seed(), source::lacking);
         new Lacking(source.lacking(first.faults())).leftOut(first.faults()).forEach(console::sentence);
         VerdictKind expected = expected();
-        Iterator<Test> tests = tests(asked.seed(), source::lacking);
+        Iterator<Test> tests = tests(test.seed(), source::lacking);
         RunWatch watch = RunWatch.NOBODY;
         if (runs.isGuided()) {
             DraftedTests drafted = new DraftedTests(options, source::lacking, kept, outcome -> true);
-            GuidedSearch search = new GuidedSearch(first, runs.most(), false, true, drafted);
+            GuidedSearch search = new GuidedSearch(first, runs.runsMax(), false, true, drafted);
             tests = search.tests();
             watch = search;
         }
@@ -325,17 +325,17 @@ public final class RunCommand implements Callable<Integer> {
             console.line("");
             RunsInTurn.lines(outcomes).forEach(console::line);
         }
-        return summarize(asked, outcomes, console);
+        return summarize(test, outcomes, console);
     }
 
     /** Prints the failure rate if the user asked for it, and returns the worst exit code. */
-    private int summarize(Test asked, List<Outcome> outcomes, Console console) {
+    private int summarize(Test test, List<Outcome> outcomes, Console console) {
         Integer wanted = runs.repeatUntil;
         runs.until(expected()).shortfall(outcomes, wanted != null).ifPresent(console::line);
         if (wanted != null) {
             FailureRateLines.lines(outcomes, wanted, expected()).forEach(console::line);
         }
-        return exitCode(asked, outcomes, outcome -> true);
+        return exitCode(test, outcomes, outcome -> true);
     }
 
     private static boolean isDecided(Outcome outcome) {
@@ -343,10 +343,10 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Reports all outcomes, and returns the worst exit code of those that count. */
-    private int exitCode(Test asked, List<Outcome> outcomes, Predicate<Outcome> counts) {
-        reported.record(asked, outcomes.stream().filter(counts).toList(), results.folder());
+    private int exitCode(Test test, List<Outcome> outcomes, Predicate<Outcome> counts) {
+        reported.record(test, outcomes.stream().filter(counts).toList(), results.folder());
         if (named || asJson || reports.isGiven()) {
-            outcomes.forEach(outcome -> reported.add(asked, outcome, counts.test(outcome), results.folder()));
+            outcomes.forEach(outcome -> reported.add(test, outcome, counts.test(outcome), results.folder()));
         }
         return outcomes.stream()
                 .filter(counts)

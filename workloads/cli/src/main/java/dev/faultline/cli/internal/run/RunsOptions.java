@@ -81,11 +81,11 @@ final class RunsOptions {
 
     /** Whether there can be more than one run. */
     boolean areMany() {
-        return most() > 1;
+        return runsMax() > 1;
     }
 
     /** How many runs there are at most. */
-    int most() {
+    int runsMax() {
         boolean open = repeatUntil != null || isGuided() || !budget.isEmpty();
         return open && testCount == 1 ? RUNS_MAX : testCount;
     }
@@ -100,9 +100,9 @@ final class RunsOptions {
         Predicate<Outcome> other = counts.and(outcome -> outcome.kind() != expected);
         int failures = repeatUntil != null ? repeatUntil : stopAtFirst ? 1 : StopCondition.NEVER;
         return new StopCondition(
-                most(),
+                runsMax(),
                 budget.isEmpty() ? null : Amounts.positive("--budget", budget),
                 failures,
-                repeatUntil == null ? other : other.and(outcome -> FailureRateLines.tells(outcome, expected)));
+                repeatUntil == null ? other : other.and(outcome -> FailureRateLines.isConclusive(outcome, expected)));
     }
 }

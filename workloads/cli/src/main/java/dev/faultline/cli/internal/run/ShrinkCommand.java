@@ -80,8 +80,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     /** Resolves symbolic links, which may later point to another run. */
     private static Path existing(Path path) {
         try {
-            Path there = path.toRealPath();
-            return Places.fromHere(Files.isDirectory(there) ? there : there.resolveSibling(""));
+            Path real = path.toRealPath();
+            return Places.fromHere(Files.isDirectory(real) ? real : real.resolveSibling(""));
         } catch (IOException e) {
             throw new IllegalArgumentException("RUN: no run directory at " + path, e);
         }

@@ -61,7 +61,7 @@ public final class ShrunkFailure {
         Test test = RecordedTest.of(run.recipe(), read.asked(words));
         int cores = Runtime.getRuntime().availableProcessors();
         Shrink shrink = new Shrink(test, run, clock, cores, budget);
-        return Interrupted.byCtrlC(console, shrink::stop, () -> tell(shrink, read, words));
+        return Interrupted.byCtrlC(console, shrink::stop, () -> report(shrink, read, words));
     }
 
     /** Shrinks the first invalid run, if any, unless the process is shutting down. */
@@ -86,10 +86,10 @@ public final class ShrunkFailure {
         return Optional.ofNullable(smallestRun);
     }
 
-    private boolean tell(Shrink shrink, ReplayRecord read, List<String> words) throws InterruptedException {
+    private boolean report(Shrink shrink, ReplayRecord read, List<String> words) throws InterruptedException {
         long began = clock.nanos();
         console.again();
-        Optional<Smallest> found = shrink.smallest(candidate -> told(candidate, began));
+        Optional<Smallest> found = shrink.smallest(candidate -> printProgress(candidate, began));
         long took = (clock.nanos() - began) / 1_000_000;
         if (found.isEmpty()) {
             console.line(
@@ -124,7 +124,7 @@ public final class ShrunkFailure {
         return true;
     }
 
-    private void told(Candidate candidate, long began) {
+    private void printProgress(Candidate candidate, long began) {
         double seconds = (clock.nanos() - began) / 1e9;
         console.move(
                 Math.min(1, seconds / (budget.toMillis() / 1e3)),

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShrunkSchedule {
     /** How long the load continues after the last fault. */
-    private static final Duration AFTERWARDS = Duration.ofSeconds(5);
+    private static final Duration TAIL = Duration.ofSeconds(5);
 
     private final RunFolder run;
     private final TestRecord recorded;
@@ -115,7 +115,7 @@ final class ShrunkSchedule {
                 .filter(fault ->
                         violatedAt.map(at -> fault.at().compareTo(at) <= 0).orElse(true))
                 .toList();
-        return Interrupted.byCtrlC(console, () -> stopped = true, () -> tell(fewer.left(all, early)));
+        return Interrupted.byCtrlC(console, () -> stopped = true, () -> report(fewer.left(all, early)));
     }
 
     /** With other variables, another test would be shrunk. A run that recorded none cannot be checked. */
@@ -187,11 +187,10 @@ final class ShrunkSchedule {
                 .map(fault -> fault.trigger().isPresent() ? Collections.max(List.of(open, fault.end())) : fault.end())
                 .max(Duration::compareTo)
                 .orElse(open);
-        return Duration.ofSeconds(
-                Math.min(whole.toSeconds(), last.plus(AFTERWARDS).toSeconds() + 1));
+        return Duration.ofSeconds(Math.min(whole.toSeconds(), last.plus(TAIL).toSeconds() + 1));
     }
 
-    private boolean tell(Optional<Left> found) {
+    private boolean report(Optional<Left> found) {
         console.line("");
         if (found.isEmpty()) {
             console.line(

@@ -62,9 +62,9 @@ record StopCondition(int runs, @Nullable Duration time, int failures, Predicate<
 
     /** Such as {@code 20 failures, at most 500 seeds or 10m}. */
     String words() {
-        String most = isOpen() ? "" : runs + " seeds";
+        String limit = isOpen() ? "" : runs + " seeds";
         String longest = time == null ? "" : Amounts.text(time);
-        String end = most + (most.isEmpty() || longest.isEmpty() ? "" : " or ") + longest;
+        String end = limit + (limit.isEmpty() || longest.isEmpty() ? "" : " or ") + longest;
         return waitsForFailures() ? failures + " failures" + (end.isEmpty() ? "" : ", at most " + end) : end;
     }
 }

@@ -260,15 +260,15 @@ public final class TestOptions {
     /**
      * Resolves the test for one run.
      *
-     * @param lacking what the machine does not allow, as {@link ProviderSource#lacking} reports it
+     * @param unsupported what the machine does not allow, as {@link ProviderSource#lacking} reports it
      * @throws IllegalArgumentException in one line, naming the option and what is allowed
      */
-    Test resolve(Seed chosen, Function<List<String>, Map<String, String>> lacking) {
-        return resolve(settings(), chosen, lacking);
+    Test resolve(Seed chosen, Function<List<String>, Map<String, String>> unsupported) {
+        return resolve(settings(), chosen, unsupported);
     }
 
     /** Like {@link #resolve(Seed, Function)}, but with other settings. */
-    Test resolve(TestSettings others, Seed chosen, Function<List<String>, Map<String, String>> lacking) {
+    Test resolve(TestSettings others, Seed chosen, Function<List<String>, Map<String, String>> unsupported) {
         SystemUnderTest resolvedSystem = system();
         Workload<?> resolvedWorkload =
                 namesWorkload() ? classPath.workload(workload) : classPath.defaultWorkload(List.of(resolvedSystem));
@@ -286,7 +286,7 @@ public final class TestOptions {
         return new TestBuilder(resolvedSystem, resolvedWorkload)
                 .provider(source)
                 .where(where)
-                .lacking(lacking)
+                .lacking(unsupported)
                 .calledAs(Places.program(), classPath.fromAnywhere())
                 .settings(all, Places::fromTop)
                 .build(chosen);

@@ -81,12 +81,12 @@ final class TraceOptions {
 
     /** Prints the trace, and how to see what it leaves out. */
     void print(StoryRecord trace, Console console) {
-        int most = filter().limitsTime() ? Integer.MAX_VALUE : trace.whole() ? LINES_OF_WHOLE_MAX : LINES_MAX;
-        List<String> lines = StoryText.lines(trace, most);
+        int max = filter().limitsTime() ? Integer.MAX_VALUE : trace.whole() ? LINES_OF_WHOLE_MAX : LINES_MAX;
+        List<String> lines = StoryText.lines(trace, max);
         lines.forEach(console::line);
         if (lines.isEmpty()) {
             console.line("the trace has no entries for this time and these nodes");
-        } else if (!trace.whole() || lines.size() > most) {
+        } else if (!trace.whole() || lines.size() > max) {
             console.line("");
             console.line("traced from " + Durations.withUnit(trace.from(), 3) + " to "
                     + Durations.withUnit(trace.to(), 3) + "; select another part with --from, --to and --node");

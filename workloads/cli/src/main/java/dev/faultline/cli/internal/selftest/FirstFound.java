@@ -15,7 +15,7 @@ final class FirstFound implements RunWatch {
     private final Predicate<Outcome> found;
     private final IdentityHashMap<Test, Integer> numbers = new IdentityHashMap<>();
     private RunWatch other = RunWatch.NOBODY;
-    private int asked;
+    private int issued;
     private @Nullable Integer first;
 
     FirstFound(Predicate<Outcome> found) {
@@ -39,7 +39,7 @@ final class FirstFound implements RunWatch {
             public Test next() {
                 Test test = tests.next();
                 synchronized (FirstFound.this) {
-                    numbers.put(test, ++asked);
+                    numbers.put(test, ++issued);
                 }
                 return test;
             }

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * a user has no prepared schedule for an unknown bug.
  */
 final class SearchTrial {
-    private static final long SEEDS_APART = 1_000_000;
+    private static final long SEED_STRIDE = 1_000_000;
 
     private final Path results;
     private final long firstSeed;
-    private final int most;
+    private final int max;
     private final int tries;
     private final int cores;
     private final Clock clock;
@@ -45,11 +45,11 @@ final class SearchTrial {
     private @Nullable Sweep sweep;
     private boolean stopped;
 
-    /** @param most the number of runs after which an attempt gives up */
-    SearchTrial(Path results, long firstSeed, int most, int tries, int cores, Clock clock, Console console) {
+    /** @param max the number of runs after which an attempt gives up */
+    SearchTrial(Path results, long firstSeed, int max, int tries, int cores, Clock clock, Console console) {
         this.results = results;
         this.firstSeed = firstSeed;
-        this.most = most;
+        this.max = max;
         this.tries = tries;
         this.cores = cores;
         this.clock = clock;
@@ -78,15 +78,15 @@ final class SearchTrial {
             List<Try> random = new ArrayList<>();
             List<Try> guided = new ArrayList<>();
             for (int i = 0; i < tries && !stopped(); i++) {
-                long seed = firstSeed + i * SEEDS_APART;
+                long seed = firstSeed + i * SEED_STRIDE;
                 random.add(once(drawn.test(true), bug, seed, false));
                 guided.add(once(drawn.test(true), bug, seed, true));
             }
             BugSearch search = new BugSearch(bug.word(), bug.workload(), drawn.faults(), random, guided);
             bugs.add(search);
-            console.line(SearchTable.line(search, most));
+            console.line(SearchTable.line(search, max));
         }
-        return new SearchRecord(started, Version.number(), ProgramVersion.current(), cores, most, bugs);
+        return new SearchRecord(started, Version.number(), ProgramVersion.current(), cores, max, bugs);
     }
 
     private Try once(NamedTest test, Bug bug, long seed, boolean isGuided) throws InterruptedException {
@@ -97,7 +97,7 @@ final class SearchTrial {
         if (isGuided) {
             DraftedTests drafted = new DraftedTests(options, kinds -> Map.of(), results, outcome -> false);
             Test start = options.resolve(new Seed(seed));
-            GuidedSearch search = new GuidedSearch(start, most, start.latency() == null, false, drafted);
+            GuidedSearch search = new GuidedSearch(start, max, start.latency() == null, false, drafted);
             tests = first.counted(search.tests());
             first.alsoTo(search);
         }
@@ -118,7 +118,7 @@ final class SearchTrial {
     }
 
     private Iterator<Test> tests(TestOptions options, long seed) {
-        return LongStream.range(seed, seed + most)
+        return LongStream.range(seed, seed + max)
                 .mapToObj(number -> options.resolve(new Seed(number)))
                 .iterator();
     }

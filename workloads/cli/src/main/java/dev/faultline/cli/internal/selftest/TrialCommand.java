@@ -194,9 +194,9 @@ public final class TrialCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static void within(String option, int value, int least) {
-        if (value < least || value > SEEDS_MAX) {
-            throw new IllegalArgumentException(option + ": must be " + least + " to " + SEEDS_MAX + ", not " + value);
+    private static void within(String option, int value, int min) {
+        if (value < min || value > SEEDS_MAX) {
+            throw new IllegalArgumentException(option + ": must be " + min + " to " + SEEDS_MAX + ", not " + value);
         }
     }
 
@@ -261,7 +261,7 @@ public final class TrialCommand implements Callable<Integer> {
                 bug.word() + " by " + bug.checker() + ", " + tried.size() + " seeds; without the bug "
                         + count(control, VerdictKind.VALID) + " of " + control.size() + " valid",
                 Math.round(seconds * 1000));
-        tell(control);
+        printOutcomes(control);
         return new BugTrial(
                 bug.word(),
                 bug.breaks(),
@@ -295,7 +295,7 @@ public final class TrialCommand implements Callable<Integer> {
                 line.valueOf("--workload") + ", " + line.name() + ": " + count(outcomes, VerdictKind.VALID) + " of "
                         + outcomes.size() + " valid",
                 Math.round(since(began) * 1000));
-        tell(outcomes);
+        printOutcomes(outcomes);
         return new CorrectTrial(
                 line.name(),
                 line.valueOf("--workload"),
@@ -329,7 +329,7 @@ public final class TrialCommand implements Callable<Integer> {
     }
 
     /** Prints the runs that should have been valid but were not, and shrinks the first invalid one. */
-    private void tell(List<Outcome> outcomes) throws InterruptedException {
+    private void printOutcomes(List<Outcome> outcomes) throws InterruptedException {
         List<Outcome> wrong =
                 outcomes.stream().filter(outcome -> !isValid(outcome)).toList();
         wrong.forEach(outcome -> console.note(

@@ -28,7 +28,7 @@ public final class DoctorCommand implements Callable<Integer> {
             System.out.print(kubernetes.role());
             return ExitCode.VALID;
         }
-        List<Finding> findings = kubernetes.areAskedFor()
+        List<Finding> findings = kubernetes.areRequested()
                 ? kubernetes.findings()
                 : Doctor.ofThisMachine().examine();
         for (Finding finding : findings) {
@@ -37,7 +37,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 System.out.printf(Locale.ROOT, "  %-8s %-22s -> %s%n", "", "", finding.advice());
             }
         }
-        if (kubernetes.areAskedFor()) {
+        if (kubernetes.areRequested()) {
             System.out.print("Faultline needs this role, which doctor --role prints alone:\n"
                     + kubernetes.role().indent(2));
         }

@@ -27,11 +27,11 @@ final class JavaProject {
     static List<Path> writeTo(Path folder) throws IOException {
         List<Path> written = new ArrayList<>();
         for (Path file : FILES) {
-            Path there = folder.resolve(file).normalize();
-            if (Files.exists(there, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IllegalArgumentException("--java: " + there + " already exists; choose a new directory");
+            Path absolute = folder.resolve(file).normalize();
+            if (Files.exists(absolute, LinkOption.NOFOLLOW_LINKS)) {
+                throw new IllegalArgumentException("--java: " + absolute + " already exists; choose a new directory");
             }
-            written.add(there);
+            written.add(absolute);
         }
         for (int i = 0; i < FILES.size(); i++) {
             Path parent = Objects.requireNonNull(written.get(i).toAbsolutePath().getParent());

@@ -49,7 +49,7 @@ final class KubernetesChecks {
     @Option(names = "--role", description = "Only prints the role, as a manifest. It needs no cluster.")
     boolean onlyRole;
 
-    boolean areAskedFor() {
+    boolean areRequested() {
         return context != null || kubeconfig != null || namespace != null;
     }
 

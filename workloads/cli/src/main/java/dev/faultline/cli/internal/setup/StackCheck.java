@@ -55,8 +55,8 @@ final class StackCheck {
         }
 
         @Override
-        public void running(Standing standing) {
-            console.running(standing);
+        public void running(Standing status) {
+            console.running(status);
         }
     }
 

@@ -196,10 +196,10 @@ final class StackReport {
                 .collect(Collectors.groupingBy(Operation::function, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .filter(alike -> alike.stream().noneMatch(served))
-                .forEach(alike -> {
-                    problems.add("client: in the workload " + workload.name() + ", every " + failure(alike.get(0)));
-                    changes.add(remedy(String.valueOf(alike.get(0).error())));
+                .filter(group -> group.stream().noneMatch(served))
+                .forEach(group -> {
+                    problems.add("client: in the workload " + workload.name() + ", every " + failure(group.get(0)));
+                    changes.add(remedy(String.valueOf(group.get(0).error())));
                 });
     }
 

@@ -114,7 +114,7 @@ public final class UrlSystem implements SystemUnderTest, TakesOperations {
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return failedProbe(cluster.nodes().get(0));
     }
 

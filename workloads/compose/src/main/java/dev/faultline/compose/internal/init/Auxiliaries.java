@@ -80,7 +80,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
 
     boolean contains(Clues service) {
         boolean awaited = needs(service).anyMatch(need -> need.condition().equals(Dependency.COMPLETED));
-        if (awaited || isTool(service) || collectsTelemetry(service) || service.says(FAILOVER)) {
+        if (awaited || isTool(service) || collectsTelemetry(service) || service.matches(FAILOVER)) {
             return true;
         }
         boolean served =
@@ -178,7 +178,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
      */
     static boolean isFrontEnd(Clues service) {
         return FRONT_END.matcher(service.name().toLowerCase(Locale.ROOT)).find()
-                && !service.says(SERVER_SIDE)
+                && !service.matches(SERVER_SIDE)
                 && service.addressed() <= (service.isOnlyPublished() ? 0 : 2)
                 && (!Product.isRuntime(service.image()) || service.image().matches("node|bun|deno"));
     }
@@ -231,7 +231,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     }
 
     boolean exitsUnawaited(Clues service) {
-        return !service.says(STAYS)
+        return !service.matches(STAYS)
                 && !seemsToServe(service)
                 && !alwaysRestarts(service)
                 && needs(service).findAny().isEmpty();
@@ -263,7 +263,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
     private boolean isServer(Clues service) {
         boolean stock = !service.isBuilt()
                 && products.stream().anyMatch(product -> product.isImage(service.image()))
-                && (service.command().isEmpty() || service.says(SERVER));
+                && (service.command().isEmpty() || service.matches(SERVER));
         boolean peer = services.stream()
                 .filter(other -> other.image().equals(service.image()) && !isCalled(other, TOOL))
                 .anyMatch(other -> other.hasAddressOf(service));
@@ -284,7 +284,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && !PART_OF_SYSTEM.matcher(name(service)).find()
                 && !name(service).matches(".*(?:standby|worker|app|web|arbiter).*")
                 && SCRIPT.matcher(service.command()).find()
-                && !service.says(SERVER);
+                && !service.matches(SERVER);
     }
 
     /** It runs a command in a bare system image, and has no port. */
@@ -293,7 +293,7 @@ record Auxiliaries(List<Clues> services, List<Product> products) {
                 && service.image().matches("alpine|busybox|bash|curl|openssl|debian|ubuntu")
                 && service.ports().isEmpty()
                 && !Product.isNamedLikeApplication(service)
-                && !service.says(SERVER);
+                && !service.matches(SERVER);
     }
 
     /**

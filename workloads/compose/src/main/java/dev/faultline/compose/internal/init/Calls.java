@@ -13,7 +13,7 @@ record Calls(List<Tier> all, List<Clues> services) {
             Pattern.compile("(?m)^(?:image|name) .*(?:traefik|nginx-proxy)|docker\\.sock");
 
     static boolean isAnnounced(Clues service) {
-        return service.says(ANNOUNCED);
+        return service.matches(ANNOUNCED);
     }
 
     void link() {
@@ -66,7 +66,7 @@ record Calls(List<Tier> all, List<Clues> services) {
     private static void linkByAddress(Tier tier, List<Tier> others) {
         others.stream()
                 .filter(other -> tier.relatesTo(other, Clues::hasAddressOf)
-                        || (tier.isBalancer() && tier.first().says(DISCOVERS) && isAnnounced(other.first())))
+                        || (tier.isBalancer() && tier.first().matches(DISCOVERS) && isAnnounced(other.first())))
                 .filter(other -> !tier.isApplication()
                         || tier.isGateway()
                         || !other.isApplication()

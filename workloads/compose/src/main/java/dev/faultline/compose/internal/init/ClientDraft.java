@@ -41,7 +41,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     /** Whether the entry's port leads to the port of the product's client, and carries that client's protocol. */
     private boolean agrees(Tier served, String url) {
         boolean otherPort = guess.port(served).filter(served::isOtherPort).isPresent() && !served.matches("port-from");
-        return !otherPort && (url.startsWith("http") || !guess.entry().first().says(ONLY_HTTP));
+        return !otherPort && (url.startsWith("http") || !guess.entry().first().matches(ONLY_HTTP));
     }
 
     private void addProbe() {
@@ -99,7 +99,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
 
     void askToLiftLimits() {
         guess.entry().reach().stream()
-                .filter(tier -> !tier.isStore() && tier.first().says(LIMIT_IN_SETTINGS))
+                .filter(tier -> !tier.isStore() && tier.first().matches(LIMIT_IN_SETTINGS))
                 .forEach(tier -> lines.comment("To do: " + tier.name() + " seems to limit the rate of requests."
                         + " Lift the limit for the probe, or its rejections look like an outage."));
     }
@@ -155,24 +155,24 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         int port = entryPort().orElse(0);
         return PortGuess.isHttps(port)
                 || Routes.isSecure(entry, port)
-                || entry.says(Pattern.compile("(?m)^health .*https://(?:localhost|127.0.0.1):" + port + "\\b"))
+                || entry.matches(Pattern.compile("(?m)^health .*https://(?:localhost|127.0.0.1):" + port + "\\b"))
                 || TlsDraft.isRequiredBy(
                         guess.entry().forwardsTcp() ? guess.served().first() : entry);
     }
 
     /** A balancer for HTTP has connections of its own to the servers, so their TLS does not reach the client. */
     private boolean needsTls(Tier served) {
-        return served.matches("tls-when") && !guess.entry().first().says(ONLY_HTTP);
+        return served.matches("tls-when") && !guess.entry().first().matches(ONLY_HTTP);
     }
 
     private boolean speaksHttp() {
         Tier entry = guess.entry();
-        boolean usualPort = entryPort().filter(PortGuess::isHttp).isPresent();
+        boolean httpPort = entryPort().filter(PortGuess::isHttp).isPresent();
         boolean hasTiers = entry.product.isPresent()
                 || Product.isOwnProgram(entry.first())
                 || entry.reach().stream().anyMatch(Tier::isStore);
-        return !entry.first().says(GRPC)
-                && (usualPort || entry.isGateway() || (entry.forwardsTcp() ? serversSpeakHttp() : hasTiers));
+        return !entry.first().matches(GRPC)
+                && (httpPort || entry.isGateway() || (entry.forwardsTcp() ? serversSpeakHttp() : hasTiers));
     }
 
     /** A TCP proxy passes on whatever its servers speak. */

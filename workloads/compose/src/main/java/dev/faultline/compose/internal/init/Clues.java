@@ -325,7 +325,7 @@ final class Clues {
         return Dockerfile.path(builder);
     }
 
-    boolean says(Pattern pattern) {
+    boolean matches(Pattern pattern) {
         return pattern.matcher(text).find();
     }
 
@@ -345,7 +345,7 @@ final class Clues {
 
     /** Whether its settings have the other service's name where a host name is expected. */
     boolean hasAddressOf(Clues other) {
-        return !equals(other) && addressed.computeIfAbsent(other, any -> says(other.address));
+        return !equals(other) && addressed.computeIfAbsent(other, any -> matches(other.address));
     }
 
     /** A service with {@code network_mode} has no networks of its own, and may reach any other. */

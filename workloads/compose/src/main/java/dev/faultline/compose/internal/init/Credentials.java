@@ -69,10 +69,10 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
         inline.values().removeIf(value -> value.isEmpty() || !source.contains(value));
         List<String> words = found.get("command", Setting::texts).orElse(List.of());
         int option = words.indexOf("--requirepass");
-        Matcher told = OF_REDIS.matcher(String.join(" ", words));
+        Matcher matcher = OF_REDIS.matcher(String.join(" ", words));
         Optional<String> required = option >= 0 && option + 1 < words.size()
                 ? Optional.of(words.get(option + 1))
-                : told.results()
+                : matcher.results()
                         .findFirst()
                         .map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
         // With two dollar signs, the container's shell fills in one of its own variables.
@@ -192,8 +192,8 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     boolean lacksPassword(String client) {
         Clues server = tier.primary();
         boolean required = (client.contains("{login}") || isBesideUrl())
-                ? server.says(LOGIN)
-                : !passwordVariables(client).isEmpty() && !server.says(NO_LOGIN);
+                ? server.matches(LOGIN)
+                : !passwordVariables(client).isEmpty() && !server.matches(NO_LOGIN);
         return required
                 && login().setting("password").isEmpty()
                 && passwordVariable(client).isEmpty()
@@ -247,7 +247,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
 
     /** The image's user has rights on the image's database only, and exists only on the servers that have its variables. */
     private Optional<String> mariaDbUser() {
-        boolean everywhere = (tier.members.stream().allMatch(member -> member.says(MARIADB_USER))
+        boolean everywhere = (tier.members.stream().allMatch(member -> member.matches(MARIADB_USER))
                         && !tier.differsIn(USERS)
                         && !tier.differsIn(USER_PASSWORDS))
                 || value("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD").isEmpty();

@@ -227,11 +227,11 @@ public final class Draft {
         if (tier.members.size() > 1) {
             lines.add("nodes", nodes, tier.isDeclared(guess.services()), tier.isStore() ? "one cluster." : "replicas.");
         } else {
-            List<String> alike = guess.tiers().stream()
+            List<String> similar = guess.tiers().stream()
                     .filter(other -> !other.equals(tier) && other.resembles(tier))
                     .map(this::name)
                     .toList();
-            lines.add("nodes", nodes, alike.isEmpty(), "not a replica of " + String.join(" or ", alike) + ".");
+            lines.add("nodes", nodes, similar.isEmpty(), "not a replica of " + String.join(" or ", similar) + ".");
         }
     }
 

@@ -30,7 +30,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
     static final Duration BRIEF = Duration.ofSeconds(5);
 
     private static final Duration RECOVERY = Duration.ofSeconds(60);
-    private static final Duration PACE = Duration.ofMillis(150);
+    private static final Duration POLL = Duration.ofMillis(150);
     /** This many successes in a row show that a balancer sends no more requests to a paused member. */
     private static final int STEADY = 12;
 
@@ -71,7 +71,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
 
     /** Waits for a condition; the timeout grows with {@code FAULTLINE_TIMEOUT_FACTOR}. */
     boolean await(Duration timeout, BooleanSupplier condition) {
-        return Await.until(field.clock(), field.timeout(timeout), PACE, () -> {
+        return Await.until(field.clock(), field.timeout(timeout), POLL, () -> {
             requireRunning();
             return condition.getAsBoolean();
         });
@@ -103,7 +103,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
         Get.Reply reply = send(get);
         while ((reply == Get.Reply.FAILED || reply == Get.Reply.SILENT)
                 && field.clock().nanos() < deadline) {
-            field.clock().pause(PACE.toNanos());
+            field.clock().pause(POLL.toNanos());
             reply = send(get);
         }
         return reply;
@@ -164,7 +164,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
      */
     private Effect watch(Get get, List<Node> away, Duration hold) {
         long began = field.clock().nanos();
-        long least = away.isEmpty() ? 0 : BRIEF.toNanos();
+        long min = away.isEmpty() ? 0 : BRIEF.toNanos();
         long held = field.timeout(hold).toNanos();
         Replies replies = new Replies();
         try (OverdueRequests overdue = new OverdueRequests()) {
@@ -175,7 +175,7 @@ record Experiments(Field field, Traffic traffic, BooleanSupplier stopped) {
                 replies.add(ok, sent, now);
                 return replies.hasFailed()
                         ? replies.isSteady() || now - replies.firstFailure >= held
-                        : replies.isSteady() && now >= least;
+                        : replies.isSteady() && now >= min;
             });
         }
         long length = field.clock().nanos() - began;

@@ -24,15 +24,15 @@ final class Grouping {
         List<Tier> tiers = new ArrayList<>();
         for (Clues service : services) {
             Optional<Product> product = kinds.get(services.indexOf(service));
-            List<Clues> alike = services.stream()
+            List<Clues> similar = services.stream()
                     .filter(other -> kinds.get(services.indexOf(other)).equals(product))
                     .toList();
-            String cluster = product.map(known -> cluster(known, service, alike))
+            String cluster = product.map(known -> cluster(known, service, similar))
                     .filter(name -> !name.isEmpty())
                     .orElse(
-                            isStandalone(service, alike, services, all) || isShard(product, alike, all)
+                            isStandalone(service, similar, services, all) || isShard(product, similar, all)
                                     ? service.name()
-                                    : site(service, alike));
+                                    : site(service, similar));
             Tier tier = tiers.stream()
                     .filter(old ->
                             old.product.equals(product) || (!old.isStore() && replicas.sharePool(old.first(), service)))
@@ -48,8 +48,8 @@ final class Grouping {
     }
 
     /** A service that does not name its cluster joins that of the service with the most similar name. */
-    private static String cluster(Product product, Clues service, List<Clues> alike) {
-        return alike.stream()
+    private static String cluster(Product product, Clues service, List<Clues> similar) {
+        return similar.stream()
                 .sorted(Comparator.comparingInt(other -> other.equals(service)
                         ? Integer.MIN_VALUE
                         : -Arrays.mismatch(
@@ -60,77 +60,79 @@ final class Grouping {
     }
 
     /** An application's own database, which has nothing to do with other databases of the same product. Its user's image may hold its address. */
-    private static boolean isStandalone(Clues service, List<Clues> alike, List<Clues> lasting, List<Clues> services) {
-        return alike.stream()
-                        .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other, alike))
+    private static boolean isStandalone(
+            Clues service, List<Clues> similar, List<Clues> longRunning, List<Clues> services) {
+        return similar.stream()
+                        .filter(other -> !other.equals(service) && !hasOtherDatabase(service, other, similar))
                         .noneMatch(other -> other.stem().equals(service.stem())
                                 || other.refersTo(service)
                                 || service.refersTo(other)
-                                || (other.says(REPLICATED) && service.says(REPLICATED)))
-                && (alike.stream()
+                                || (other.matches(REPLICATED) && service.matches(REPLICATED)))
+                && (similar.stream()
                                         .flatMap(one -> one.find(DATABASE).stream())
                                         .distinct()
                                         .count()
                                 > 1
                         || services.stream()
-                                .filter(user -> !alike.contains(user))
-                                .anyMatch(user -> user.isBuilt() || lasting.contains(user)));
+                                .filter(user -> !similar.contains(user))
+                                .anyMatch(user -> user.isBuilt() || longRunning.contains(user)));
     }
 
     /**
      * Whether the servers seem to be shards: they are not configured to replicate, and one application has the
      * addresses of all of them.
      */
-    private static boolean isShard(Optional<Product> product, List<Clues> alike, List<Clues> services) {
+    private static boolean isShard(Optional<Product> product, List<Clues> similar, List<Clues> services) {
         return product.flatMap(known -> known.get("fails-over-with").or(() -> known.get("leader-when")))
                         .isPresent()
-                && alike.stream()
-                        .noneMatch(one -> one.says(REPLICATED) || alike.stream().anyMatch(one::refersTo))
+                && similar.stream()
+                        .noneMatch(one ->
+                                one.matches(REPLICATED) || similar.stream().anyMatch(one::refersTo))
                 && services.stream().noneMatch(any -> any.name().contains("sentinel"))
                 && services.stream()
                         .filter(Product::isOwnProgram)
-                        .anyMatch(user -> alike.stream().allMatch(user::hasAddressOf));
+                        .anyMatch(user -> similar.stream().allMatch(user::hasAddressOf));
     }
 
     /**
      * If the servers' references to each other divide them into separate clusters, returns the name of the first server
      * in this service's cluster. Otherwise returns an empty string.
      */
-    private static String site(Clues service, List<Clues> alike) {
-        boolean apart = alike.stream()
-                .map(one -> connected(one, alike).size())
-                .allMatch(size -> size > 1 && size < alike.size());
-        return apart
-                ? alike.stream()
-                        .filter(connected(service, alike)::contains)
+    private static String site(Clues service, List<Clues> similar) {
+        boolean distinct = similar.stream()
+                .map(one -> connected(one, similar).size())
+                .allMatch(size -> size > 1 && size < similar.size());
+        return distinct
+                ? similar.stream()
+                        .filter(connected(service, similar)::contains)
                         .findFirst()
                         .orElseThrow()
                         .name()
                 : "";
     }
 
-    private static List<Clues> connected(Clues service, List<Clues> alike) {
+    private static List<Clues> connected(Clues service, List<Clues> similar) {
         List<Clues> found = new ArrayList<>(List.of(service));
         for (int i = 0; i < found.size(); i++) {
             Clues one = found.get(i);
-            found.addAll(alike.stream()
+            found.addAll(similar.stream()
                     .filter(other -> !found.contains(other) && (one.refersTo(other) || other.refersTo(one)))
                     .toList());
         }
         return found;
     }
 
-    private static boolean hasOtherDatabase(Clues one, Clues other, List<Clues> alike) {
-        return database(one, alike).isPresent()
-                && database(other, alike).isPresent()
-                && !database(one, alike).equals(database(other, alike))
+    private static boolean hasOtherDatabase(Clues one, Clues other, List<Clues> similar) {
+        return database(one, similar).isPresent()
+                && database(other, similar).isPresent()
+                && !database(one, similar).equals(database(other, similar))
                 && !one.refersTo(other)
                 && !other.refersTo(one);
     }
 
     /** A replica has the database of the server that it refers to. */
-    private static Optional<String> database(Clues server, List<Clues> alike) {
-        return Stream.concat(Stream.of(server), alike.stream().filter(server::refersTo))
+    private static Optional<String> database(Clues server, List<Clues> similar) {
+        return Stream.concat(Stream.of(server), similar.stream().filter(server::refersTo))
                 .flatMap(one -> one.find(DATABASE).stream())
                 .findFirst();
     }

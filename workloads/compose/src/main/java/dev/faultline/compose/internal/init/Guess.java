@@ -33,11 +33,11 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
                 services.stream().filter(one -> one.service().replicas() > 0).toList();
         List<Product> products = Product.onClassPath();
         Auxiliaries auxiliaries = new Auxiliaries(services, products);
-        List<Clues> lasting = running.stream()
+        List<Clues> longRunning = running.stream()
                 .filter(service -> kept.test(service) || !auxiliaries.contains(service))
                 .toList();
         List<Tier> all = Grouping.tiers(
-                !lasting.isEmpty() ? lasting : running.isEmpty() ? services : running, services, products);
+                !longRunning.isEmpty() ? longRunning : running.isEmpty() ? services : running, services, products);
         new Calls(all, services).link();
         Tier entry = all.stream()
                 .max(Comparator.<Tier, Boolean>comparing(tier -> canBeEntry(tier, all, services))
@@ -117,7 +117,7 @@ record Guess(List<Clues> services, Auxiliaries auxiliaries, List<Tier> tiers, Li
         boolean console = tier.containers() == 1
                 && tier.product.isEmpty()
                 && !tier.first().isBuilt()
-                && !tier.first().says(OWN_PROGRAM)
+                && !tier.first().matches(OWN_PROGRAM)
                 && !tier.name().matches("(?i).*(?:app|api|backend|service).*")
                 && tier.reach().stream().anyMatch(called -> called.isStore() && called.containers() > 1);
         boolean hasBackEnd =

@@ -35,7 +35,7 @@ record MissingFiles(Guess guess) {
 
     private Stream<String> absent(Tier tier) {
         List<Path> files = tier.members.stream()
-                .filter(node -> !node.says(CREATES))
+                .filter(node -> !node.matches(CREATES))
                 .flatMap(node -> mounts(node).flatMap(mount -> needed(node, mount)))
                 .filter(Files::notExists)
                 .distinct()
@@ -81,9 +81,9 @@ record MissingFiles(Guess guess) {
         Clues balancer = tier.first();
         boolean read = Routes.forwards(balancer)
                 || guess.services().stream().anyMatch(one -> balancer.hasAddressOf(one) || Calls.isAnnounced(one));
-        String doubt = "Guess: the port and the calls of " + tier.name() + ", because init found no configuration"
+        String warning = "Guess: the port and the calls of " + tier.name() + ", because init found no configuration"
                 + " that names its servers. If one is missing, supply it, delete this section and run init again.";
-        return tier.isBalancer() && !tier.isPooler() && !read ? Stream.of(doubt) : Stream.empty();
+        return tier.isBalancer() && !tier.isPooler() && !read ? Stream.of(warning) : Stream.empty();
     }
 
     private String shown(Path file) {

@@ -54,7 +54,7 @@ final class Observation {
             }
             for (Clues service : guessed.members) {
                 Tier tier = tiers.stream()
-                        .filter(other -> !other.isStore() && areAlike(other.first(), service, guessed))
+                        .filter(other -> !other.isStore() && areSimilar(other.first(), service, guessed))
                         .findFirst()
                         .orElseGet(() -> guessed.part(any -> false));
                 if (tier.members.isEmpty()) {
@@ -74,7 +74,7 @@ final class Observation {
      * Whether two services belong in one group. One program can play several roles, so their settings must match too,
      * unless the guess from the files has already grouped them.
      */
-    private boolean areAlike(Clues one, Clues other, Tier guessed) {
+    private boolean areSimilar(Clues one, Clues other, Tier guessed) {
         Function<Clues, Object> program = service -> List.of(
                 anonymous(container(service).commandLine(), service),
                 traffic.ports(service.name()).size());

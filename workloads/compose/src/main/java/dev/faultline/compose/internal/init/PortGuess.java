@@ -84,7 +84,7 @@ record PortGuess(int number, boolean doubtful) {
                 .findFirst()
                 .map(ports -> choose(ports, service, tier))
                 .map(port -> new PortGuess(port.number(), port.doubtful() || several))
-                .or(() -> tier.product.map(usual -> new PortGuess(usual.port(), true)));
+                .or(() -> tier.product.map(product -> new PortGuess(product.port(), true)));
     }
 
     private static boolean isWorker(Tier tier, List<Clues> services) {
@@ -113,7 +113,7 @@ record PortGuess(int number, boolean doubtful) {
         List<MatchResult> own = VARIABLE.matcher(service.text())
                 .results()
                 .filter(match -> !FOREIGN.matcher(match.group(1)).find())
-                .filter(match -> !service.says(Pattern.compile("(?m)^" + match.group(1)
+                .filter(match -> !service.matches(Pattern.compile("(?m)^" + match.group(1)
                         + "_+(?:HOST|ADDR)\\w*=(?!0\\.0\\.0\\.0|" + Pattern.quote(service.name()) + "$)")))
                 .toList();
         List<MatchResult> named =
@@ -147,11 +147,11 @@ record PortGuess(int number, boolean doubtful) {
     private static PortGuess choose(List<Integer> found, Clues service, Tier tier) {
         List<Integer> ports = forClients(found, service, tier);
         List<Integer> plain = ports.stream().filter(port -> !isHttps(port)).toList();
-        Stream<Integer> usual = Stream.concat(tier.calls.stream().filter(called -> tier.isBalancer()), Stream.of(tier))
+        Stream<Integer> likely = Stream.concat(tier.calls.stream().filter(called -> tier.isBalancer()), Stream.of(tier))
                 .flatMap(known -> known.product.stream())
                 .map(Product::port);
         int port = Stream.of(
-                        usual.filter(ports::contains),
+                        likely.filter(ports::contains),
                         plain.stream().filter(one -> tier.isApplication() && isHttp(one)),
                         service.portsOf(service).stream().filter(ports::contains),
                         plain.stream(),
@@ -164,12 +164,12 @@ record PortGuess(int number, boolean doubtful) {
 
     /** The product's own port, unless the file suggests that the service has moved it. */
     private static PortGuess ofStore(Clues service, Tier tier, List<Integer> dialed, List<Clues> services) {
-        int usual = tier.product.orElseThrow().port();
+        int standard = tier.product.orElseThrow().port();
         if (dialed.size() == 1 && tier.words("other-ports").contains(String.valueOf(dialed.get(0)))) {
             return new PortGuess(dialed.get(0), false);
         }
-        if (usual == 0 || service.ports().contains(usual) || dialed.contains(usual)) {
-            return new PortGuess(usual, false);
+        if (standard == 0 || service.ports().contains(standard) || dialed.contains(standard)) {
+            return new PortGuess(standard, false);
         }
         // A node may publish only its console, so another port counts only if a setting names it too.
         boolean numbered = tier.members.stream()
@@ -185,24 +185,24 @@ record PortGuess(int number, boolean doubtful) {
         return Stream.concat(dialed.stream(), service.ports().stream())
                 .filter(port -> !tier.isOtherPort(port))
                 .filter(port ->
-                        tier.members.stream().noneMatch(one -> one.ports().containsAll(List.of(port, usual))))
+                        tier.members.stream().noneMatch(one -> one.ports().containsAll(List.of(port, standard))))
                 .filter(port -> (isNamed(port, service) || named.contains(port))
-                        && !isNamed(usual, service)
-                        && !named.contains(usual))
+                        && !isNamed(standard, service)
+                        && !named.contains(standard))
                 .findFirst()
                 .map(port -> new PortGuess(port, true))
                 // A pod that declares ports usually declares all of them.
                 .or(() -> service.ports().stream()
                         .filter(port -> service.text().contains(Draft.CLAIMS)
                                 && !tier.isOtherPort(port)
-                                && !isNamed(usual, service))
+                                && !isNamed(standard, service))
                         .findFirst()
                         .map(port -> new PortGuess(port, true)))
-                .orElse(new PortGuess(usual, numbered && !service.ports().isEmpty()));
+                .orElse(new PortGuess(standard, numbered && !service.ports().isEmpty()));
     }
 
     private static boolean isNamed(int port, Clues service) {
-        return service.says(Pattern.compile("\\b" + port + "\\b"));
+        return service.matches(Pattern.compile("\\b" + port + "\\b"));
     }
 
     /** Whether web applications commonly use this port. */

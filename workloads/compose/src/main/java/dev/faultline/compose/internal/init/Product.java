@@ -124,7 +124,7 @@ record Product(String word, Map<String, String> settings) {
         String word = product.map(Product::word).orElse("unknown");
         return products.stream()
                 .filter(role -> role.words("role-of").contains(word))
-                .filter(role -> role.patterns("when").anyMatch(service::says))
+                .filter(role -> role.patterns("when").anyMatch(service::matches))
                 .findFirst()
                 .or(() -> product);
     }
@@ -144,7 +144,7 @@ record Product(String word, Map<String, String> settings) {
         Optional<Product> byImage = named(image.replaceFirst("[-_].*", ""), products)
                 .filter(product -> product.isApplication() && !name.matches(".*(?:db|database)"))
                 .or(() -> named(image, products)
-                        .filter(one -> one.isBalancer() || one.position(image) <= 0 || !service.says(USES_DATABASE)))
+                        .filter(one -> one.isBalancer() || one.position(image) <= 0 || !service.matches(USES_DATABASE)))
                 .filter(product -> !image.endsWith("-service"));
         Optional<Product> official = byImage.filter(product -> product.position(image.replaceFirst("^cp-", "")) == 0);
         Optional<Product> byName = named(name, products)

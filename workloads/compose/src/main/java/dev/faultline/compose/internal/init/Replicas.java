@@ -52,12 +52,12 @@ record Replicas(List<Clues> services, List<String> pools) {
         boolean otherSource = !one.source().isEmpty()
                 && !other.source().isEmpty()
                 && !agree(one, other, service -> withoutDigits(service.source()));
-        boolean builtApart = one.isBuilt()
+        boolean builtSeparately = one.isBuilt()
                 && other.isBuilt()
                 && !agree(one, other, Clues::dockerfile)
                 && !Routes.forwards(one)
                 && pools.isEmpty();
-        return agree(one, other, Clues::stem) && !otherSource && !builtApart;
+        return agree(one, other, Clues::stem) && !otherSource && !builtSeparately;
     }
 
     private boolean startAlike(Clues one, Clues other) {

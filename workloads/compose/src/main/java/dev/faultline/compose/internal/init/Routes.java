@@ -103,7 +103,7 @@ final class Routes {
     }
 
     static boolean forwards(Clues service) {
-        return service.says(PASS) || !pools(service).isEmpty();
+        return service.matches(PASS) || !pools(service).isEmpty();
     }
 
     static boolean usesOnlySockets(Clues balancer) {
@@ -119,7 +119,7 @@ final class Routes {
             return List.of(site.get().port());
         }
 
-        if (balancer.says(ONLY_HTTPS) && balancer.ports().contains(443)) {
+        if (balancer.matches(ONLY_HTTPS) && balancer.ports().contains(443)) {
             return List.of(443);
         }
         List<String> sections = SECTION.splitAsStream(balancer.text())
@@ -139,6 +139,6 @@ final class Routes {
         return CaddySite.of(balancer)
                 .map(CaddySite::secure)
                 .orElseGet(() ->
-                        balancer.says(Pattern.compile("(?:listen|bind) (?:\\S*:)?" + port + "\\b[^;\\n]* ssl\\b")));
+                        balancer.matches(Pattern.compile("(?:listen|bind) (?:\\S*:)?" + port + "\\b[^;\\n]* ssl\\b")));
     }
 }

@@ -130,7 +130,9 @@ final class SetupDraft {
 
     /** Whether some node is ready only after the setup. */
     private boolean isAwaited() {
-        return guess.tiers().stream().flatMap(tier -> tier.members.stream()).anyMatch(node -> node.says(AWAITS_SETUP));
+        return guess.tiers().stream()
+                .flatMap(tier -> tier.members.stream())
+                .anyMatch(node -> node.matches(AWAITS_SETUP));
     }
 
     /** Asks for the files and the data that the nodes seem to lack. */
@@ -205,7 +207,7 @@ final class SetupDraft {
 
     /** A probe of an application fails while its database has no tables. */
     private void askForMigration() {
-        boolean migrated = guess.services().stream().anyMatch(one -> one.says(CREATES_TABLES));
+        boolean migrated = guess.services().stream().anyMatch(one -> one.matches(CREATES_TABLES));
         guess.entry().reach().stream()
                 .filter(tier -> !migrated
                         && tier.isApplication()
@@ -241,7 +243,7 @@ final class SetupDraft {
                 || (tier.setting("quorum").isPresent() && tier.words("calls").isEmpty());
         boolean findPeers = tier.words("joins-with").isEmpty()
                 && (tier.relatesTo(tier, Clues::hasAddressOf)
-                        || tier.members.stream().anyMatch(one -> one.says(JOINS)));
+                        || tier.members.stream().anyMatch(one -> one.matches(JOINS)));
         return !needsStep(tier) && (coordinated || findPeers);
     }
 

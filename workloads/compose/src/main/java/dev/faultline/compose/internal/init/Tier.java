@@ -182,7 +182,7 @@ final class Tier {
     }
 
     boolean forwardsTcp() {
-        return first().says(TCP);
+        return first().matches(TCP);
     }
 
     Optional<String> setting(String key) {
@@ -254,7 +254,7 @@ final class Tier {
 
     /** Whether the settings of any member match this setting of the product. */
     boolean matches(String key) {
-        return patterns(key).anyMatch(pattern -> members.stream().anyMatch(member -> member.says(pattern)));
+        return patterns(key).anyMatch(pattern -> members.stream().anyMatch(member -> member.matches(pattern)));
     }
 
     /** The first group of the first match of this setting of the product, in the settings of the primary. */
@@ -278,7 +278,7 @@ final class Tier {
     }
 
     boolean allMatch(String key) {
-        return members.stream().allMatch(member -> patterns(key).anyMatch(member::says));
+        return members.stream().allMatch(member -> patterns(key).anyMatch(member::matches));
     }
 
     /** The ports that the members' settings name for this setting of the product, or else its usual port. */

@@ -23,7 +23,7 @@ record TlsDraft(Clues server, Lines lines) {
 
     /** Whether an application speaks only TLS. */
     static boolean isRequiredBy(Clues application) {
-        return application.says(REQUIRED) && !application.text().contains("SERVER_SSL_ENABLED=false");
+        return application.matches(REQUIRED) && !application.text().contains("SERVER_SSL_ENABLED=false");
     }
 
     /** A server does not start without its certificate, and projects rarely publish that. */

@@ -123,7 +123,7 @@ final class AcrossNewPods implements Injection {
         Await.until(
                 field.clock(),
                 needed,
-                Succession.PACE,
+                Succession.POLL,
                 () -> hurried
                         || replaced()
                                 .flatMap(node -> network.joinedNanos(node).stream())

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Counts the pods of the workloads that have a HorizontalPodAutoscaler, for the timeline and the objectives on scaling. */
 public final class Autoscaling {
-    static final Duration PACE = Duration.ofMillis(500);
+    static final Duration POLL = Duration.ofMillis(500);
 
     private record Count(long nanos, String workload, String kind, long pods) {}
 

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 final class BoundPod implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BoundPod.class);
-    private static final Duration TO_END = Duration.ofSeconds(15);
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Site site;
     private final Pod pod;
@@ -176,7 +176,7 @@ final class BoundPod implements AutoCloseable {
                 Tools tools = Tools.forProcesses(site, pod, container, id.get());
                 incarnation = new Incarnation(id.get(), tools, mainProcess(tools.shell()));
             } catch (ProviderException | ShellException | KubernetesClientException e) {
-                if (!awaitEnd(id.get(), TO_END)) {
+                if (!awaitEnd(id.get(), EXIT_TIMEOUT)) {
                     throw new ShellException(name() + ": cannot reach its processes: " + e.getMessage(), e);
                 }
             }
@@ -195,7 +195,7 @@ final class BoundPod implements AutoCloseable {
     }
 
     private boolean awaitEnd(String id, Duration limit) {
-        return Await.until(site.clock(), limit, PACE, () -> !runningId().equals(Optional.of(id)));
+        return Await.until(site.clock(), limit, POLL, () -> !runningId().equals(Optional.of(id)));
     }
 
     /** The kernel drops SIGSTOP and SIGKILL that a container sends to its own process 1, so a helper delivers them with ptrace. */
@@ -217,8 +217,8 @@ final class BoundPod implements AutoCloseable {
         String id = runningId().orElse("");
         image.prepare();
         image.hold();
-        Duration limit =
-                TO_END.plusSeconds(Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L));
+        Duration limit = EXIT_TIMEOUT.plusSeconds(
+                Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L));
         if (awaitEnd(id, limit)) {
             return new Shell.Result(0, "", "");
         }
@@ -245,7 +245,7 @@ final class BoundPod implements AutoCloseable {
         if (diskStalls) {
             return new Shell.Result(0, "", "");
         }
-        awaitEnd(id, TO_END);
+        awaitEnd(id, EXIT_TIMEOUT);
         Optional<Integer> exit = ending(id).map(ContainerStateTerminated::getExitCode);
         return exit.equals(Optional.of(137))
                 ? new Shell.Result(0, "", "")
@@ -286,7 +286,7 @@ final class BoundPod implements AutoCloseable {
     /** Waits for the end of a limited container, which takes its shells with it some time before Kubernetes reports it. */
     boolean endsWhileLimited() {
         Limited known = limited;
-        return known != null && awaitEnd(known.id(), TO_END);
+        return known != null && awaitEnd(known.id(), EXIT_TIMEOUT);
     }
 
     boolean ranOutOfMemory() {

@@ -15,12 +15,12 @@ import java.util.Map;
  */
 record ClockMargin(Injection measured, Duration uncertainty) implements Injection {
     /** Two pods then differ by at most 50 ms, which is what the proofs leave out at the edges of a fault. */
-    static final Duration MOST = Duration.ofMillis(25);
+    static final Duration UNCERTAINTY_MAX = Duration.ofMillis(25);
 
     @Override
     public Evidence evidence() {
         Evidence plain = measured.evidence();
-        boolean precise = uncertainty.compareTo(MOST) <= 0;
+        boolean precise = uncertainty.compareTo(UNCERTAINTY_MAX) <= 0;
         long margin = Math.min(uncertainty.toNanos(), Math.max(0, plain.toNanos() - plain.fromNanos()) / 2);
         Map<String, Object> numbers = new HashMap<>(plain.measurements());
         numbers.put("clockUncertaintyMillis", Durations.millis(uncertainty));
@@ -32,7 +32,7 @@ record ClockMargin(Injection measured, Duration uncertainty) implements Injectio
                 plain.summary() + "; the pods' clocks are known to within " + Durations.millis(uncertainty) + " ms"
                         + (precise
                                 ? ""
-                                : ", but a proof needs " + MOST.toMillis()
+                                : ", but a proof needs " + UNCERTAINTY_MAX.toMillis()
                                         + " ms: run Faultline closer to the cluster"),
                 numbers);
     }

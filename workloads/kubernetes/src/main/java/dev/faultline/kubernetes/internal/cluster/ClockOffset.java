@@ -26,10 +26,10 @@ record ClockOffset(long aheadNanos, long uncertaintyNanos) {
     static ClockOffset measure(LongSupplier remote, LongSupplier local) {
         return IntStream.range(0, EXCHANGES)
                 .mapToObj(any -> {
-                    long asked = local.getAsLong();
-                    long there = remote.getAsLong();
-                    long half = (local.getAsLong() - asked + 1) / 2;
-                    return new ClockOffset(there - asked - half, half);
+                    long start = local.getAsLong();
+                    long remoteTime = remote.getAsLong();
+                    long half = (local.getAsLong() - start + 1) / 2;
+                    return new ClockOffset(remoteTime - start - half, half);
                 })
                 .min(Comparator.comparingLong(ClockOffset::uncertaintyNanos))
                 .map(best -> Math.abs(best.aheadNanos) <= best.uncertaintyNanos ? new ClockOffset(0, 0) : best)
@@ -41,11 +41,11 @@ record ClockOffset(long aheadNanos, long uncertaintyNanos) {
         BlockingQueue<String> answers = new LinkedBlockingQueue<>();
         try (Shell.Session session =
                 shell.open(List.of("sh", "-c", "while read -r _; do faultline-probe now; done"), answers::add)) {
-            return measure(() -> ask(session, answers), clock::nanos);
+            return measure(() -> query(session, answers), clock::nanos);
         }
     }
 
-    private static long ask(Shell.Session session, BlockingQueue<String> answers) {
+    private static long query(Shell.Session session, BlockingQueue<String> answers) {
         session.send("");
         try {
             String answer = answers.poll(Shell.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param allowed what the manifests may have beyond the run's namespace
  */
 record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowed, Diagnostics.Output output) {
-    private static final Duration NOTES_APART = Duration.ofSeconds(1);
+    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * Returns when the pods are ready. If that fails, nothing is left behind but the diagnostics.
@@ -68,7 +68,7 @@ record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowe
         Watchdog watchdog = namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
         Relay relay = new Relay(namespace, pods, watchdog.owner(), pullSecrets);
 
-        Runnable stopNotes = namespace.repeat(NOTES_APART, diagnostics::noteStuckPod);
+        Runnable stopNotes = namespace.repeat(NOTE_INTERVAL, diagnostics::noteStuckPod);
         List<Pod> ready;
         try {
             installer.ifPresent(Installer::createOthers);

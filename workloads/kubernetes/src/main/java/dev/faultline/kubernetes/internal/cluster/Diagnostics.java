@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
 /** Says why pods do not start, and stores the manifests, the events and the containers' logs of a run. All of it is masked. */
 final class Diagnostics {
     private static final Logger LOG = LoggerFactory.getLogger(Diagnostics.class);
-    private static final Pattern TROUBLE = Pattern.compile(".*(?:Err|BackOff|Invalid).*");
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Pattern FAILURE = Pattern.compile(".*(?:Err|BackOff|Invalid).*");
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final int NOTES_MAX = 3;
     private static final int EVENTS_SHOWN = 3;
     private static final int LINES_STORED = 20_000;
@@ -92,7 +92,7 @@ final class Diagnostics {
         return "Failed".equals(pod.getStatus().getPhase())
                 || statuses(pod)
                         .flatMap(status -> Stream.ofNullable(status.getState().getWaiting()))
-                        .anyMatch(waiting -> TROUBLE.matcher(String.valueOf(waiting.getReason()))
+                        .anyMatch(waiting -> FAILURE.matcher(String.valueOf(waiting.getReason()))
                                 .matches());
     }
 
@@ -102,7 +102,7 @@ final class Diagnostics {
     }
 
     private boolean isLate(long since) {
-        return namespace.clock().nanos() - since > PATIENCE.toNanos();
+        return namespace.clock().nanos() - since > TIMEOUT.toNanos();
     }
 
     /** Prints what is known about a pod that is stuck, once for each. The start goes on, because many systems crash until their peers are up. */

@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 /** Creates the objects of a system in a run's namespace. It runs the hooks of a chart as {@code helm install} does. */
 final class Installer {
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration POLL = Duration.ofMillis(250);
 
     private final RunNamespace namespace;
     private final Subject subject;
@@ -172,7 +172,7 @@ final class Installer {
     }
 
     private void await(HasMetadata object, String failure, BooleanSupplier condition) {
-        if (!Await.until(namespace.clock(), subject.startsWithin(), PACE, condition)) {
+        if (!Await.until(namespace.clock(), subject.startsWithin(), POLL, condition)) {
             throw new ProviderException(
                     "after " + Excerpts.seconds(subject.startsWithin()) + " (starts-within sets this limit), "
                             + Api.title(object) + " " + failure,

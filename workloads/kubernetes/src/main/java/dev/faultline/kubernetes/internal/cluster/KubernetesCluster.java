@@ -64,7 +64,7 @@ final class KubernetesCluster
                 TellsEvents,
                 ForeignServices.Labelled {
 
-    private static final Duration LOGS_APART = Duration.ofMillis(250);
+    private static final Duration LOG_POLL = Duration.ofMillis(250);
 
     private final Site site;
     private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
@@ -117,12 +117,12 @@ final class KubernetesCluster
             data.mark();
         }
         this.succession = new Succession(site, new Placement(site.pods(), subject), nodes, network);
-        site.namespace().repeat(Succession.PACE, succession::catchUp);
+        site.namespace().repeat(Succession.POLL, succession::catchUp);
         if (autoscaling.exists()) {
             autoscaling.count();
-            site.namespace().repeat(Autoscaling.PACE, autoscaling::count);
+            site.namespace().repeat(Autoscaling.POLL, autoscaling::count);
             if (!attached()) {
-                site.namespace().repeat(Autoscaling.PACE, () -> autoscaling.protect(nodes));
+                site.namespace().repeat(Autoscaling.POLL, () -> autoscaling.protect(nodes));
             }
         }
     }
@@ -130,7 +130,7 @@ final class KubernetesCluster
     private void repeatForEach(Consumer<PodNode> task) {
         site.namespace()
                 .repeat(
-                        LOGS_APART,
+                        LOG_POLL,
                         () -> AllAtOnce.inTurn(nodes, node -> {
                             task.accept(node);
                             return node;

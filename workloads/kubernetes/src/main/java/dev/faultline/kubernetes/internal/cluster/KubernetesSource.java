@@ -180,26 +180,26 @@ public final class KubernetesSource implements ProviderSource {
     }
 
     private Map<String, String> lacking(Preflight found) {
-        Map<String, String> lacking = new TreeMap<>(NEVER);
+        Map<String, String> unsupported = new TreeMap<>(NEVER);
         if (subject.service().isPresent()) {
             String reason = "load through a Service may miss a fault of the client links; remove the setting service";
-            ON_CLIENT_LINKS.forEach(fault -> lacking.put(fault, reason));
+            ON_CLIENT_LINKS.forEach(fault -> unsupported.put(fault, reason));
             if (subject.members().size() < 2) {
                 // With one node, every shape of this kind acts on the client link.
-                lacking.put("slow", reason);
+                unsupported.put("slow", reason);
             }
         }
         subject.ofNodes().stream()
                 .filter(controller -> controller.kind() == Controller.Kind.PODS)
                 .findFirst()
-                .ifPresent(selected -> NEED_TEMPLATE.forEach(kind -> lacking.put(
+                .ifPresent(selected -> NEED_TEMPLATE.forEach(kind -> unsupported.put(
                         kind,
                         "it needs a StatefulSet or Deployment, and the setting pods chooses those of " + selected.name()
                                 + "; use pod-delete")));
-        subject.data().obstacle().ifPresent(reason -> lacking.put(ApiFaults.DISK, reason));
-        lacking.putAll(found.require().lacking());
-        lacking.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
-        return lacking;
+        subject.data().obstacle().ifPresent(reason -> unsupported.put(ApiFaults.DISK, reason));
+        unsupported.putAll(found.require().lacking());
+        unsupported.keySet().removeIf(fault -> !injects(fault.replaceFirst("/.*", "")));
+        return unsupported;
     }
 
     private synchronized Preflight preflight() {
@@ -225,12 +225,12 @@ public final class KubernetesSource implements ProviderSource {
         Clock clock = Clock.system();
         boolean tools = preflight().require().allowsTools();
         long began = clock.nanos();
-        List<String> swept = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client(), clock);
-        if (!swept.isEmpty()) {
+        List<String> removed = choice.namespace().isPresent() ? List.of() : Leftovers.remove(client(), clock);
+        if (!removed.isEmpty()) {
             LocalCluster.of(client()).ifPresent(LocalKubernetes::repair); // The dead run may have left a node failed.
             steps.step(
                     "swept",
-                    "leftovers of an aborted run: " + String.join(" ", swept),
+                    "leftovers of an aborted run: " + String.join(" ", removed),
                     (clock.nanos() - began) / 1_000_000);
         }
         return new Pods(tools, false, Diagnostics.Output.NONE);

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 
 /** The pods of the run's namespace, kept up to date by a watch. */
 final class PodWatch implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     /** Waiting does not help a container that waits for one of these reasons. */
-    private static final Set<String> HOPELESS = Set.of("ErrImageNeverPull", "InvalidImageName", "ImagePullBackOff");
+    private static final Set<String> FATAL = Set.of("ErrImageNeverPull", "InvalidImageName", "ImagePullBackOff");
 
     private final SharedIndexInformer<Pod> informer;
     private final Clock clock;
@@ -95,13 +95,13 @@ final class PodWatch implements AutoCloseable {
      *
      * @param failure the message if none appears in time
      */
-    <T> T await(Duration timeout, Supplier<Optional<T>> look, Supplier<String> failure) {
+    <T> T await(Duration timeout, Supplier<Optional<T>> probe, Supplier<String> failure) {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         Await.until(
                 clock,
                 timeout,
-                PACE,
-                () -> found.updateAndGet(none -> look.get()).isPresent());
+                POLL,
+                () -> found.updateAndGet(none -> probe.get()).isPresent());
         return Objects.requireNonNull(found.get()).orElseThrow(() -> new ProviderException(failure.get(), null));
     }
 
@@ -134,7 +134,7 @@ final class PodWatch implements AutoCloseable {
     static boolean lacksImage(Pod pod, String container) {
         return status(pod, container)
                 .map(status -> status.getState().getWaiting())
-                .filter(waiting -> HOPELESS.contains(String.valueOf(waiting.getReason())))
+                .filter(waiting -> FATAL.contains(String.valueOf(waiting.getReason())))
                 .isPresent();
     }
 

@@ -28,7 +28,7 @@ final class Relay {
     static final Map<String, String> LABELS = Map.of(OwnPods.ROLE, OwnPods.RELAY);
 
     private static final String CONTAINER = OwnPods.RELAY;
-    private static final Duration TO_ANSWER = Duration.ofSeconds(30);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunNamespace namespace;
     private final SshKey identity = SshKey.fresh("faultline");
@@ -42,11 +42,11 @@ final class Relay {
         Pod pod = namespace.client().resource(pod(owner, pullSecrets)).create();
         PodResource resource = namespace.client().pods().withName(PodWatch.name(pod));
         namespace.keep(() -> resource.withGracePeriod(0).delete());
-        pods.await(TO_ANSWER, () -> pods.now(pod), () -> "the API server does not list the relay pod");
+        pods.await(REPLY_TIMEOUT, () -> pods.now(pod), () -> "the API server does not list the relay pod");
         String hostKey =
                 ToolsScript.awaitServer(namespace, pods, pod, CONTAINER).hostKey();
         address = pods.await(
-                TO_ANSWER,
+                REPLY_TIMEOUT,
                 () -> pods.now(pod).map(now -> now.getStatus().getPodIP()),
                 () -> "the relay pod has no address");
         Tunnel forwarded =
@@ -107,7 +107,7 @@ final class Relay {
         InetSocketAddress entrance = tunnel.entrance();
         SshShell shell = new SshShell(
                 title, entrance.getHostString(), entrance.getPort(), user, identity, hostKey, namespace.clock());
-        shell.awaitReachable(TO_ANSWER);
+        shell.awaitReachable(REPLY_TIMEOUT);
         return shell;
     }
 }

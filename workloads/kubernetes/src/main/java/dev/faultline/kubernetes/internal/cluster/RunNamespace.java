@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RunNamespace implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunNamespace.class);
-    private static final Duration TO_END = Duration.ofSeconds(30);
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final KubernetesClient anywhere;
     private final ClusterChoice choice;
@@ -138,9 +138,12 @@ final class RunNamespace implements AutoCloseable {
         anywhere.namespaces().withName(name).delete();
         client().pods().withGracePeriod(1).delete();
         if (!Await.until(
-                clock, TO_END, PACE, () -> client().pods().list().getItems().isEmpty())) {
+                clock,
+                EXIT_TIMEOUT,
+                POLL,
+                () -> client().pods().list().getItems().isEmpty())) {
             throw new IllegalStateException(
-                    "the namespace was deleted, but still has pods after " + Excerpts.seconds(TO_END));
+                    "the namespace was deleted, but still has pods after " + Excerpts.seconds(EXIT_TIMEOUT));
         }
     }
 

@@ -32,7 +32,7 @@ final class ServiceDetours implements Detours {
     private static final String USED = "FAULTLINE_SERVICES";
     private static final String BLOCKED = "FAULTLINE_SERVICE_CUTS";
     private static final Pattern COUNTER = Pattern.compile("(?m)^\\[(\\d+):\\d+] -A " + USED + " -d ([\\d.]+)/32");
-    private static final Duration TO_ROUTE = Duration.ofSeconds(30);
+    private static final Duration ROUTE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Site site;
     private final List<PodNode> nodes;
@@ -112,11 +112,13 @@ final class ServiceDetours implements Detours {
                 "until timeout 1 bash -c '" + connect + "'; do sleep 0.1; done; " + connect + "; head -n 1 <&3; cat";
         Shell.Session session = node.pod()
                 .networkShell()
-                .open(List.of("timeout", Long.toString(TO_ROUTE.toSeconds()), "bash", "-c", script), greetings::add);
+                .open(
+                        List.of("timeout", Long.toString(ROUTE_TIMEOUT.toSeconds()), "bash", "-c", script),
+                        greetings::add);
         try (session) {
             site.pods()
                     .await(
-                            TO_ROUTE,
+                            ROUTE_TIMEOUT,
                             () -> Optional.ofNullable(greetings.poll()),
                             () -> "the pod " + node + " cannot reach the relay pod through a Service");
             return !site.relay()

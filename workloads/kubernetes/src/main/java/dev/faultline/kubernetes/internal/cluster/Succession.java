@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * fault runs, only that step can bind nodes.
  */
 final class Succession {
-    static final Duration PACE = Duration.ofMillis(100);
+    static final Duration POLL = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
 
@@ -86,6 +86,6 @@ final class Succession {
 
     /** Repeats {@link #catchUp} until it succeeds. If it does not, the next step of the fault reports what is missing. */
     void await(Duration timeout, BooleanSupplier giveUp) {
-        Await.until(site.clock(), timeout, PACE, () -> giveUp.getAsBoolean() || catchUp());
+        Await.until(site.clock(), timeout, POLL, () -> giveUp.getAsBoolean() || catchUp());
     }
 }

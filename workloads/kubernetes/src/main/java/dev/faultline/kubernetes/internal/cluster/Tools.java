@@ -52,10 +52,10 @@ final class Tools implements AutoCloseable {
     private static final String STORE = "/var/lib/faultline-disk";
 
     private static final String UNDO = "-undo";
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration STATUS_LAG = Duration.ofSeconds(2);
     private static final Duration BEAT = Duration.ofSeconds(5);
-    private static final Duration TO_END = Duration.ofSeconds(20);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 
     private final Site site;
     private final Pod pod;
@@ -207,10 +207,10 @@ final class Tools implements AutoCloseable {
         }
         BooleanSupplier removed =
                 () -> !mayHaveFaults.getAsBoolean() || hasSucceeded(name) || hasSucceeded(name + UNDO);
-        if (!Await.until(site.clock(), STATUS_LAG, PACE, removed)) {
+        if (!Await.until(site.clock(), STATUS_LAG, POLL, removed)) {
             LOG.warn("{} in {} has ended without removing its faults", name, PodWatch.name(pod));
             undo.apply(site.client());
-            if (!Await.until(site.clock(), TO_END, PACE, removed)) {
+            if (!Await.until(site.clock(), EXIT_TIMEOUT, POLL, removed)) {
                 throw new ProviderException(
                         "the pod " + PodWatch.name(pod) + " may still have the faults of " + name
                                 + "; read the log of its container " + name + UNDO + ", or delete the pod",
@@ -248,7 +248,7 @@ final class Tools implements AutoCloseable {
                 dismiss();
                 site.pods()
                         .await(
-                                TO_END,
+                                EXIT_TIMEOUT,
                                 () -> runs() ? Optional.empty() : Optional.of(name),
                                 () -> "the container " + name + " of the pod " + PodWatch.name(pod)
                                         + " still runs; it exits within " + Excerpts.seconds(SILENCE));

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The command of the containers that run the tools image. The script {@code tools.sh} describes its arguments. */
 final class ToolsScript {
-    private static final Duration TO_PULL = Duration.ofMinutes(3);
+    private static final Duration PULL_TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern SERVER = Pattern.compile("(?m)^port (\\d+), host key: (.+)\\n");
 
     /** The sshd of a container. */
@@ -49,7 +49,7 @@ final class ToolsScript {
                 .inContainer(container)
                 .withReadyWaitTimeout(0);
         return pods.await(
-                TO_PULL,
+                PULL_TIMEOUT,
                 () -> {
                     Pod now = pods.now(pod)
                             .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
@@ -69,7 +69,7 @@ final class ToolsScript {
                             .filter(Matcher::find)
                             .map(found -> new Server(Integer.parseInt(found.group(1)), found.group(2)));
                 },
-                () -> title + " did not start within " + Excerpts.seconds(TO_PULL)
+                () -> title + " did not start within " + Excerpts.seconds(PULL_TIMEOUT)
                         + pods.now(pod)
                                 .flatMap(now -> PodWatch.unready(now, container))
                                 .map(why -> "; it " + why)

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 
 /** The base of the injections of this package. It remembers each node's pod from before the fault, and collects the proof. */
 abstract class ApiInjection implements Injection {
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     final Field field;
     final PodCluster cluster;
@@ -125,7 +125,7 @@ abstract class ApiInjection implements Injection {
         List<String> unbound =
                 nodes.stream().filter(node -> successor(node).isEmpty()).toList();
         if (!unbound.isEmpty()) {
-            cluster.replaced(unbound, patience());
+            cluster.replaced(unbound, timeout());
         }
     }
 
@@ -173,13 +173,13 @@ abstract class ApiInjection implements Injection {
 
     /** Throws an {@link IllegalStateException} that begins with the failure if the condition does not come true in time. */
     final void await(String failure, BooleanSupplier condition) {
-        if (!Await.until(field.clock(), patience(), PACE, condition)) {
-            throw new IllegalStateException(failure + " within " + Excerpts.seconds(patience()));
+        if (!Await.until(field.clock(), timeout(), POLL, condition)) {
+            throw new IllegalStateException(failure + " within " + Excerpts.seconds(timeout()));
         }
     }
 
     /** The time for one step, in which a pod may shut down and another may start. */
-    private Duration patience() {
+    private Duration timeout() {
         long grace = before.values().stream()
                 .mapToLong(pod -> Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L))
                 .max()

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * counts, so a process that crashes during a fault still makes the verdict UNKNOWN.
  */
 public final class LivenessRestarts implements Injection {
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Field field;
     private final PodCluster cluster;
@@ -61,7 +61,7 @@ public final class LivenessRestarts implements Injection {
         for (String node : cluster.names()) {
             container(node).ifPresent(status -> restartsBefore.put(node, status.getRestartCount()));
         }
-        this.stopListening = events.listen(this::heard);
+        this.stopListening = events.listen(this::onEvent);
         try {
             this.injection = inject.get();
         } catch (RuntimeException e) {
@@ -70,7 +70,7 @@ public final class LivenessRestarts implements Injection {
         }
     }
 
-    private void heard(Event event) {
+    private void onEvent(Event event) {
         for (String node : restartsBefore.keySet()) {
             String words = "Container " + cluster.controller(node).container() + " failed liveness probe";
             boolean failed = "Killing".equals(event.getReason())
@@ -129,7 +129,7 @@ public final class LivenessRestarts implements Injection {
         if (!Await.until(
                 field.clock(),
                 field.system().startsWithin().plusSeconds(grace),
-                PACE,
+                POLL,
                 () -> container(node)
                         .filter(status -> status.getState().getRunning() != null && status.getRestartCount() > before)
                         .isPresent())) {

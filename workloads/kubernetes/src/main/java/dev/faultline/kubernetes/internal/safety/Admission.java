@@ -48,7 +48,7 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
 
     /** The answer for a namespace that does not exist yet. It creates an empty one for a moment. */
     static Admission inNewNamespace(KubernetesClient client, String image, Clock clock) {
-        Namespace trial = client.resource(new NamespaceBuilder()
+        Namespace probe = client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withGenerateName(Leftovers.PREFIX + "check-")
                         .addToLabels(Leftovers.LABEL, "check")
@@ -56,7 +56,7 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
                         .build())
                 .create();
         try {
-            String name = trial.getMetadata().getName();
+            String name = probe.getMetadata().getName();
             // Every pod is refused until Kubernetes has created the namespace's default service account.
             Await.until(
                     clock,
@@ -69,7 +69,7 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
                             .isEmpty());
             return in(client, name, image);
         } finally {
-            client.resource(trial).delete();
+            client.resource(probe).delete();
         }
     }
 

@@ -35,7 +35,7 @@ record Ledger(KubernetesClient client, String namespace) {
 
     private static final String STATE = "state";
     private static final String RUN = "run";
-    private static final Duration PACE = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(500);
 
     ConfigMap create(String run) {
         return client.resource(new ConfigMapBuilder()
@@ -92,7 +92,7 @@ record Ledger(KubernetesClient client, String namespace) {
         Await.until(
                 clock,
                 Watchdog.SILENCE.plusSeconds(10),
-                PACE,
+                POLL,
                 () -> heartbeat().filter(beat::equals).isEmpty());
         return heartbeat().filter(latest -> !latest.equals(beat)).isPresent()
                 || Thread.currentThread().isInterrupted();

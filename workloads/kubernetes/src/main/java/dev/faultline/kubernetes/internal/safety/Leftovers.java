@@ -25,7 +25,7 @@ public final class Leftovers {
     /** A run creates its ledger right after its namespace. The rest of this time allows for a wrong clock. */
     private static final Duration WITHOUT_LEDGER = Duration.ofMinutes(10);
 
-    private static final Duration TO_GO = Duration.ofMinutes(3);
+    private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(3);
 
     private Leftovers() {}
 
@@ -44,7 +44,7 @@ public final class Leftovers {
     public static void awaitRemoval(KubernetesClient client, HasMetadata object, Clock clock) {
         Await.until(
                 clock,
-                TO_GO,
+                DELETE_TIMEOUT,
                 Duration.ofMillis(500),
                 () -> Stream.ofNullable(client.resource(object).get())
                         .flatMap(existing -> existing.getMetadata().getOwnerReferences().stream())

@@ -138,11 +138,11 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
     /** Collects the findings. It begins with the restrictions and RBAC. */
     private static final class Examination {
         private final List<String> obstacles = new ArrayList<>();
-        private final Map<String, String> lacking;
+        private final Map<String, String> unsupported;
         private boolean allowsTools;
 
         Examination(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
-            lacking = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
+            unsupported = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
             allowsTools = Restrictions.allowsTools(workloads, !namespace.isEmpty());
             workloads.stream()
                     .filter(object -> !namespace.isEmpty())
@@ -156,13 +156,13 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
                                     .withName(name)
                                     .get()))
                             .orElseGet(Stream::empty))
-                    .forEach(set -> Restrictions.pendingUpdate(set).forEach(lacking::putIfAbsent));
+                    .forEach(set -> Restrictions.pendingUpdate(set).forEach(unsupported::putIfAbsent));
             LocalCluster.obstacleToFailures(client, Restrictions.pods(workloads))
-                    .ifPresent(reason -> lacking.putIfAbsent(ApiFaults.NODE_FAILURE, reason));
+                    .ifPresent(reason -> unsupported.putIfAbsent(ApiFaults.NODE_FAILURE, reason));
             List<Permission> needed = Permission.needed(!namespace.isEmpty()).stream()
                     .filter(permission -> permission.purpose().isEmpty())
                     .toList();
-            List<List<String>> denied = ask(client, needed, namespace);
+            List<List<String>> denied = review(client, needed, namespace);
             String where = namespace.isEmpty() ? " in all namespaces" : " in " + namespace;
             List<String> always = new ArrayList<>();
             for (int i = 0; i < needed.size(); i++) {
@@ -180,7 +180,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
             }
         }
 
-        private static List<List<String>> ask(KubernetesClient client, List<Permission> needed, String namespace) {
+        private static List<List<String>> review(KubernetesClient client, List<Permission> needed, String namespace) {
             return reaching(client, () -> {
                 client.getKubernetesVersion();
                 return AllAtOnce.map(needed, permission -> permission.denied(client, namespace));
@@ -205,12 +205,12 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
         }
 
         private void refuse(List<String> faults, String reason) {
-            faults.forEach(kind -> lacking.putIfAbsent(kind, reason));
+            faults.forEach(kind -> unsupported.putIfAbsent(kind, reason));
             allowsTools &= !faults.equals(ApiFaults.OTHERS);
         }
 
         Preflight result() {
-            return new Preflight(obstacles, lacking, allowsTools);
+            return new Preflight(obstacles, unsupported, allowsTools);
         }
     }
 }

@@ -37,8 +37,8 @@ public final class Watchdog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
     private static final Duration BEAT = Duration.ofSeconds(2);
-    private static final Duration TO_START = Duration.ofMinutes(2);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final KubernetesClient client;
     private final Ledger ledger;
@@ -111,10 +111,10 @@ public final class Watchdog implements AutoCloseable {
         heart.scheduleWithFixedDelay(this::beat, 0, BEAT.toMillis(), TimeUnit.MILLISECONDS);
         create(objects.account());
         create(List.of(objects.job(client, image, pullSecrets, ledger.path())));
-        if (!Await.until(clock, TO_START, PACE, this::isWatching)) {
+        if (!Await.until(clock, START_TIMEOUT, POLL, this::isWatching)) {
             throw new ProviderException(
                     "the watchdog did not start in the namespace " + ledger.namespace() + " within "
-                            + Excerpts.seconds(TO_START) + ": "
+                            + Excerpts.seconds(START_TIMEOUT) + ": "
                             + lastWarning().orElse("its pod must be able to reach the API server"),
                     null);
         }

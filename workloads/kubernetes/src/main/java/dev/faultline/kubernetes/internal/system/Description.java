@@ -39,7 +39,7 @@ public record Description(ForeignServices settings, Subject subject, boolean log
 
     private static final String SERVICE = "service";
     private static final String RESET = "reset";
-    private static final Duration TO_START = Duration.ofMinutes(3);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern RUNNING =
             Pattern.compile("(statefulset|deployment)/([a-z0-9][a-z0-9.-]*)|" + SelectedPods.KEY);
 
@@ -184,7 +184,7 @@ public record Description(ForeignServices settings, Subject subject, boolean log
                         DataMounts.of(sets, settings::data),
                         service.map(Setting::text),
                         section.get(RESET).map(Description::command),
-                        settings.startsWithin().orElse(TO_START),
+                        settings.startsWithin().orElse(START_TIMEOUT),
                         settings.guarantees(),
                         secrets -> login.namesSecrets()
                                 ? login.parse(secrets, filled -> new ForeignServices(filled, outlines))

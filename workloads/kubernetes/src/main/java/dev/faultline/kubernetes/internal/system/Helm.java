@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Renders a chart with the program {@code helm}, which does not contact the cluster and gets its properties as options.
  */
 final class Helm {
-    private static final Duration TO_RENDER = Duration.ofMinutes(1);
+    private static final Duration RENDER_TIMEOUT = Duration.ofMinutes(1);
 
     private Helm() {}
 
@@ -75,8 +75,8 @@ final class Helm {
             command.addAll(List.of("--values", file.toAbsolutePath().toString()));
         }
         try {
-            Shell.Result helm =
-                    ShortProcess.run(new ProcessBuilder(command), TO_RENDER).result();
+            Shell.Result helm = ShortProcess.run(new ProcessBuilder(command), RENDER_TIMEOUT)
+                    .result();
             if (!helm.ok()) {
                 String error = helm.err()
                         .lines()
@@ -86,7 +86,7 @@ final class Helm {
                         .collect(Collectors.joining(" "))
                         .strip();
                 throw new IllegalArgumentException(chart + ": helm template "
-                        + new Shell.Result(helm.exit(), "", error).summary(TO_RENDER)
+                        + new Shell.Result(helm.exit(), "", error).summary(RENDER_TIMEOUT)
                         + (error.contains("execution error")
                                 ? "; give the values that the chart needs with --values"
                                 : ""));

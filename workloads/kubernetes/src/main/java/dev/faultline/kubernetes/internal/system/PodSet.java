@@ -44,11 +44,11 @@ record PodSet(
                 int first = Optional.ofNullable(spec.getOrdinals())
                         .map(StatefulSetOrdinals::getStart)
                         .orElse(0);
-                int count = least(set, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
+                int count = minReplicas(set, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
                 sets.add(of(set, Controller.Kind.STATEFULSET, spec.getSelector(), count, first));
             } else if (object instanceof Deployment deployment && deployment.getSpec() != null) {
                 DeploymentSpec spec = deployment.getSpec();
-                int count = least(deployment, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
+                int count = minReplicas(deployment, objects).orElse(Objects.requireNonNullElse(spec.getReplicas(), 1));
                 sets.add(of(deployment, Controller.Kind.DEPLOYMENT, spec.getSelector(), count, 1));
             }
         }
@@ -56,7 +56,7 @@ record PodSet(
     }
 
     /** For a workload with an autoscaler, only the pods that it always has can be nodes. */
-    private static Optional<Integer> least(HasMetadata workload, List<HasMetadata> objects) {
+    private static Optional<Integer> minReplicas(HasMetadata workload, List<HasMetadata> objects) {
         KubernetesSerialization json = new KubernetesSerialization();
         return objects.stream()
                 .filter(object -> object.getKind().equals("HorizontalPodAutoscaler"))

@@ -193,7 +193,7 @@ public final class SettingsDraft {
     public static final class Observed {
         private final SettingsDraft draft;
         private final Observer observer;
-        private final SystemUnderTest trial;
+        private final SystemUnderTest candidate;
 
         /** @param paths the user's candidates for the client's request */
         public Observed(SystemRequest request, List<String> paths) {
@@ -206,12 +206,17 @@ public final class SettingsDraft {
             }
             observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
             Setting section = ForeignServices.parse(observer.trial(true), path.toString(), draft.project);
-            trial = request.build(client ->
+            candidate = request.build(client ->
                     Description.ofFiles(path, request.values(), capabilities, Optional.of(section), draft.project));
-            Map<String, String> lacking = trial.ownProvider().orElseThrow().lacking(List.of("pause", "kill"));
-            Stream.of("pause", "kill").filter(lacking::containsKey).findFirst().ifPresent(kind -> {
-                throw new IllegalArgumentException("--observe: needs the fault " + kind + ", but " + lacking.get(kind));
-            });
+            Map<String, String> unsupported =
+                    candidate.ownProvider().orElseThrow().lacking(List.of("pause", "kill"));
+            Stream.of("pause", "kill")
+                    .filter(unsupported::containsKey)
+                    .findFirst()
+                    .ifPresent(kind -> {
+                        throw new IllegalArgumentException(
+                                "--observe: needs the fault " + kind + ", but " + unsupported.get(kind));
+                    });
         }
 
         public Observer observer() {
@@ -219,7 +224,7 @@ public final class SettingsDraft {
         }
 
         public SystemUnderTest trial() {
-            return trial;
+            return candidate;
         }
 
         public Path file() {

@@ -87,7 +87,7 @@ final class BufferedTransaction implements Transactions.Transaction {
         SortedMap<Key, Long> versions = new TreeMap<>();
         seen.forEach((key, record) -> versions.put(key, record.version()));
         Request commit = new Request.Commit(new ReadWriteSet(spansRead, versions, writes));
-        RouterConnection.requireCommitted(writes.isEmpty() ? router.ask(commit, Outcome.class) : router.run(commit));
+        RouterConnection.requireCommitted(writes.isEmpty() ? router.call(commit, Outcome.class) : router.run(commit));
     }
 
     /** For each written row, the entry of its old value is deleted and one for its new value is added. */
@@ -125,11 +125,13 @@ final class BufferedTransaction implements Transactions.Transaction {
     /** What was first read of a key stays, even its absence. If the key has changed since then, the commit will fail. */
     private void fetch(List<Span> spans) throws Exception {
         if (!spans.isEmpty()) {
-            router.ask(new Request.Query(spans), Answer.Records.class).records().forEach((key, record) -> {
-                if (!wasRead(key)) {
-                    seen.put(key, record);
-                }
-            });
+            router.call(new Request.Query(spans), Answer.Records.class)
+                    .records()
+                    .forEach((key, record) -> {
+                        if (!wasRead(key)) {
+                            seen.put(key, record);
+                        }
+                    });
             spansRead.addAll(spans);
         }
     }

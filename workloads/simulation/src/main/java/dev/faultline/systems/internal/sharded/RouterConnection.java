@@ -25,7 +25,7 @@ final class RouterConnection implements AutoCloseable {
     }
 
     /** Sends a request that changes nothing, so that every failure is a definite one. */
-    <A extends Answer> A ask(Request request, Class<A> expected) throws DefiniteFailure, InterruptedException {
+    <A extends Answer> A call(Request request, Class<A> expected) throws DefiniteFailure, InterruptedException {
         Answer answer;
         try {
             answer = exchange(request);

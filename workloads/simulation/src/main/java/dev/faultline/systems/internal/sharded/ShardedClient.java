@@ -48,7 +48,7 @@ final class ShardedClient implements Transactions, AtomicCommits, Sagas {
 
     @Override
     public Collection<String> inDoubt() throws Exception {
-        return names(router.ask(new Request.ListInDoubt(), Answer.Ids.class).ids());
+        return names(router.call(new Request.ListInDoubt(), Answer.Ids.class).ids());
     }
 
     @Override
@@ -83,13 +83,13 @@ final class ShardedClient implements Transactions, AtomicCommits, Sagas {
 
     @Override
     public Collection<String> running() throws Exception {
-        return names(router.ask(new Request.ListSagas(), Answer.Ids.class).ids());
+        return names(router.call(new Request.ListSagas(), Answer.Ids.class).ids());
     }
 
     @Override
     public Map<Long, Map<Long, Long>> effects(long keys) throws Exception {
         Map<Long, Map<Long, Long>> counters = new TreeMap<>();
-        router.ask(new Request.Query(List.of(new Span(Table.COUNTER, 0, keys))), Answer.Records.class)
+        router.call(new Request.Query(List.of(new Span(Table.COUNTER, 0, keys))), Answer.Records.class)
                 .records()
                 .forEach((key, counter) -> counters.computeIfAbsent(key.id(), id -> new TreeMap<>())
                         .put(key.sub(), counter.number()));

@@ -91,17 +91,17 @@ public final class ShardedSystem extends ReferenceSystem
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return cluster.map(cluster.nodes(), node -> unreachable(node, patience)).stream()
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return cluster.map(cluster.nodes(), node -> unreachable(node, timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> unreachable(Node node, Duration patience) {
-        try (RouterConnection router = new RouterConnection(node, patience)) {
-            router.ask(new Request.ListSagas(), Answer.Ids.class);
-            router.ask(new Request.GetMap(), Answer.CurrentMap.class);
-            router.ask(new Request.ListInDoubt(), Answer.Ids.class);
+    private static Optional<String> unreachable(Node node, Duration timeout) {
+        try (RouterConnection router = new RouterConnection(node, timeout)) {
+            router.call(new Request.ListSagas(), Answer.Ids.class);
+            router.call(new Request.GetMap(), Answer.CurrentMap.class);
+            router.call(new Request.ListInDoubt(), Answer.Ids.class);
             return Optional.empty();
         } catch (Exception e) {
             return Optional.of(node.name() + " does not reach the leaders of all groups");
@@ -128,7 +128,7 @@ public final class ShardedSystem extends ReferenceSystem
             return (Answer.Status) Codec.ANSWER.decode(simulated.get());
         }
         try (RouterConnection router = new RouterConnection(node, PROBE_TIMEOUT)) {
-            return router.ask(new Request.GetStatus(), Answer.Status.class);
+            return router.call(new Request.GetStatus(), Answer.Status.class);
         }
     }
 

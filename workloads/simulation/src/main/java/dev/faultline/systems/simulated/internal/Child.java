@@ -54,7 +54,7 @@ final class Child {
     private final InputStream output;
     private final Path errors;
     private final long errorsBefore;
-    private final Duration patience;
+    private final Duration timeout;
 
     private byte[] buffer = new byte[64 << 10];
     private int start;
@@ -64,16 +64,16 @@ final class Child {
 
     private volatile boolean waiting;
     /** How often the watchdog has seen the caller wait for the present answer. Unlike a clock, this stands still while the machine does. */
-    private final AtomicInteger looks = new AtomicInteger();
+    private final AtomicInteger polls = new AtomicInteger();
 
     private volatile boolean overdue;
 
     /** @param errors the file to which its standard error is appended */
-    Child(String name, List<String> command, Path errors, Duration patience) {
+    Child(String name, List<String> command, Path errors, Duration timeout) {
         this.name = name;
         this.errors = errors;
         this.errorsBefore = errors.toFile().length();
-        this.patience = patience;
+        this.timeout = timeout;
         List<String> words = new ArrayList<>(command);
         if (Files.isExecutable(SETSID)) {
             words.add(0, SETSID.toString());
@@ -94,7 +94,7 @@ final class Child {
     void send(byte[] line) {
         event = line;
         lastLine = new byte[0];
-        looks.set(0);
+        polls.set(0);
         waiting = true;
         try {
             input.write(line);
@@ -154,7 +154,7 @@ final class Child {
     }
 
     private void watch() {
-        if (waiting && looks.incrementAndGet() * WATCH_MILLIS > patience.toMillis()) {
+        if (waiting && polls.incrementAndGet() * WATCH_MILLIS > timeout.toMillis()) {
             overdue = true;
             kill();
         } else if (waiting && !process.isAlive()) {
@@ -167,7 +167,7 @@ final class Child {
         // A program that has only closed its output is killed by the watchdog.
         int code = process.onExit().join().exitValue();
         if (overdue) {
-            return misbehaved("did not answer an event with a line that says done within " + Excerpts.seconds(patience)
+            return misbehaved("did not answer an event with a line that says done within " + Excerpts.seconds(timeout)
                     + "; it must flush its output (the option answer-seconds sets this limit)");
         }
         String written = ErrorOutput.tail(errors, errorsBefore, OUTPUT_BYTES);

@@ -50,18 +50,18 @@ public final class LockStepProgram implements NodeProgram {
     private final List<Integer> members;
     private final List<String> command;
     private final Options options;
-    private final Duration patience;
+    private final Duration timeout;
     private @Nullable Path errors;
     private Runnable afterEvent = () -> {};
     private NodeView view = NodeView.NO_ROLE;
     private @Nullable Running running;
 
-    /** @param patience how much real time the program has for one event */
-    public LockStepProgram(List<Integer> members, List<String> command, Duration patience, Options options) {
+    /** @param timeout how much real time the program has for one event */
+    public LockStepProgram(List<Integer> members, List<String> command, Duration timeout, Options options) {
         this.members = members;
         this.command = command;
         this.options = options;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Names the file to which the program's standard error is appended. The host calls this before the start. */
@@ -92,7 +92,7 @@ public final class LockStepProgram implements NodeProgram {
                 files.put(file, disk.read(file, 0, (int) disk.size(file)));
             }
         }
-        running = new Running(env, new Child("n" + env.self(), command, Objects.requireNonNull(errors), patience));
+        running = new Running(env, new Child("n" + env.self(), command, Objects.requireNonNull(errors), timeout));
         running.step(SIMULATOR, init.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -129,8 +129,8 @@ record Outcomes(Map<Condition, Meaning> meanings) {
                         && (entry.getValue() == Meaning.ABSENT || entry.getValue() == Meaning.REJECTED))) {
             held.values().removeIf(Meaning.OK::equals);
         }
-        int most = held.keySet().stream().mapToInt(Condition::specificity).max().orElse(0);
-        held.keySet().removeIf(condition -> condition.specificity() < most);
+        int max = held.keySet().stream().mapToInt(Condition::specificity).max().orElse(0);
+        held.keySet().removeIf(condition -> condition.specificity() < max);
         Set<Condition> rivals = Set.copyOf(held.keySet());
         held.keySet().removeIf(condition -> rivals.stream().anyMatch(rival -> rival.narrows(condition)));
         return held;

@@ -21,7 +21,7 @@ record Preflight(String workload, HttpProcess process) {
     /** A gateway may answer 404 or 401 for a moment after it has begun to listen. */
     private static final int ATTEMPTS = 4;
 
-    private static final Duration ATTEMPTS_APART = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     /**
      * @return a warning
@@ -35,7 +35,7 @@ record Preflight(String workload, HttpProcess process) {
                 if (attempt == ATTEMPTS) {
                     throw new BadInputException("client: " + e.getMessage(), e);
                 }
-                process.sender().clock().pause(ATTEMPTS_APART.toNanos());
+                process.sender().clock().pause(RETRY_DELAY.toNanos());
             }
         }
     }

@@ -40,8 +40,8 @@ public final class Cassandra
                 Counters.Offered {
     private static final String PROGRAM = "/opt/cassandra";
     private static final String LOG = "/var/log/faultline/cassandra.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
-    private static final Duration TO_DEFINE = Duration.ofSeconds(20);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration SCHEMA_TIMEOUT = Duration.ofSeconds(20);
 
     /** Whether to repair the tables after faults. It is false until they exist. */
     private volatile boolean repairs;
@@ -74,7 +74,7 @@ public final class Cassandra
         if (Objects.equals(options.all().get("resend"), "yes")) {
             throw new IllegalArgumentException("resend: must be no, because Cassandra would count a retried add twice");
         }
-        if (Repair.isAsked(options) && !Schema.repairsOnRead(options)) {
+        if (Repair.isEnabled(options) && !Schema.repairsOnRead(options)) {
             throw new IllegalArgumentException(
                     "repair: must be no with read-repair=none, because the repair relies on read repair");
         }
@@ -150,15 +150,15 @@ public final class Cassandra
 
     @Override
     public void onceUp(Cluster cluster, Options options) {
-        try (CassandraSession session = session(cluster.nodes().get(0), TO_DEFINE)) {
+        try (CassandraSession session = session(cluster.nodes().get(0), SCHEMA_TIMEOUT)) {
             session.define(Schema.statements(cluster.nodes().size(), options));
         }
-        repairs = Repair.isAsked(options);
+        repairs = Repair.isEnabled(options);
     }
 
     @Override
     public boolean ready(Node node) {
-        return Greeting.isAnswered(node, GLANCE);
+        return Greeting.isAnswered(node, PROBE_TIMEOUT);
     }
 
     @Override
@@ -172,9 +172,9 @@ public final class Cassandra
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Node> nodes = cluster.nodes();
-        return AllAtOnce.map(nodes, node -> new Wellness(node, nodes.size()).amiss(patience)).stream()
+        return AllAtOnce.map(nodes, node -> new Wellness(node, nodes.size()).problem(timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .or(() -> repairs ? Repair.through(nodes.get(0)) : Optional.empty());

@@ -8,21 +8,21 @@ import java.time.Duration;
 /** Checks that a node accepts clients by sending OPTIONS, a request that needs no session. */
 final class Greeting {
     /** Protocol version 5, no flags, stream 0, opcode OPTIONS, no body. */
-    private static final byte[] QUESTION = {5, 0, 0, 0, 5, 0, 0, 0, 0};
+    private static final byte[] REQUEST = {5, 0, 0, 0, 5, 0, 0, 0, 0};
 
     private static final int KIND = 4;
     private static final byte SUPPORTED = 6;
 
     private Greeting() {}
 
-    static boolean isAnswered(Node node, Duration patience) {
+    static boolean isAnswered(Node node, Duration timeout) {
         try (Socket socket = new Socket()) {
-            int millis = (int) patience.toMillis();
+            int millis = (int) timeout.toMillis();
             socket.connect(node.fromHere(Ring.CLIENT_PORT), millis);
             socket.setSoTimeout(millis);
-            socket.getOutputStream().write(QUESTION);
-            byte[] header = socket.getInputStream().readNBytes(QUESTION.length);
-            return header.length == QUESTION.length && header[KIND] == SUPPORTED;
+            socket.getOutputStream().write(REQUEST);
+            byte[] header = socket.getInputStream().readNBytes(REQUEST.length);
+            return header.length == REQUEST.length && header[KIND] == SUPPORTED;
         } catch (IOException e) {
             return false; // a node that does not respond is not ready
         }

@@ -20,17 +20,17 @@ final class Repair {
             "no",
             "yes");
 
-    private static final Duration TO_READ = Duration.ofSeconds(20);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
     private Repair() {}
 
-    static boolean isAsked(Options options) {
+    static boolean isEnabled(Options options) {
         return options.get(OPTION.name()).equals("yes");
     }
 
     /** Runs the repair through this node. Returns why it failed, or empty if it succeeded. */
     static Optional<String> through(Node node) {
-        try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), TO_READ)) {
+        try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), READ_TIMEOUT)) {
             for (String rows : Schema.ALL_ROWS) {
                 session.execute(Effect.READ, DefaultConsistencyLevel.ALL, SimpleStatement.newInstance(rows));
             }

@@ -23,12 +23,12 @@ record Wellness(Node node, int nodes) {
     private static final ConsistencyLevel OWN_VIEW = DefaultConsistencyLevel.ONE;
 
     /** Returns why the node considers the cluster unhealthy, or empty if it is healthy. */
-    Optional<String> amiss(Duration patience) {
+    Optional<String> problem(Duration timeout) {
         // Try the cheap check first: opening a session takes CPU time that a starting node needs.
-        if (!Greeting.isAnswered(node, patience)) {
+        if (!Greeting.isAnswered(node, timeout)) {
             return Optional.of(node + " does not accept client connections");
         }
-        try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), patience)) {
+        try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), timeout)) {
             long normal = session.execute(Effect.READ, OWN_VIEW, GOSSIP).stream()
                     .map(row -> String.valueOf(row.getString(0)))
                     .filter(status -> status.startsWith("NORMAL"))

@@ -80,9 +80,9 @@ public final class Etcd
     static final int PEER_PORT = 2380;
     static final String DATA = "/var/lib/faultline/etcd";
     private static final String LOG = "/var/log/faultline/etcd.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
-    private static final Duration TO_READ = Duration.ofSeconds(2);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
     private static final Releases RELEASES = new Releases("etcd", "3.5.0", List.of("debian"), Map.of("3.6", "3.6.17"));
     private static final Option VERSION = RELEASES.option("debian: 3.4, from Debian's package; 3.6: built from source");
     private static final Option PRE_VOTE = Option.oneOf(
@@ -209,7 +209,7 @@ public final class Etcd
 
     @Override
     public boolean ready(Node node) {
-        return status.answers(node, GLANCE);
+        return status.answers(node, PROBE_TIMEOUT);
     }
 
     @Override
@@ -219,7 +219,7 @@ public final class Etcd
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return views(cluster, GLANCE)
+        return views(cluster, PROBE_TIMEOUT)
                 .filter(EtcdStatus.View::leads)
                 .max(Comparator.comparingLong(EtcdStatus.View::term))
                 .map(EtcdStatus.View::node);
@@ -227,34 +227,34 @@ public final class Etcd
 
     @Override
     public Optional<Standing> standing(Node node) {
-        return status.view(node, GLANCE).map(EtcdStatus.View::standing);
+        return status.view(node, PROBE_TIMEOUT).map(EtcdStatus.View::standing);
     }
 
     @Override
-    public Optional<SortedSet<String>> members(Node teller, Cluster cluster) {
-        return members.names(teller, cluster);
+    public Optional<SortedSet<String>> members(Node node, Cluster cluster) {
+        return members.names(node, cluster);
     }
 
     @Override
-    public void removeMember(Node member, Node asked) {
-        members.remove(member, asked);
+    public void removeMember(Node member, Node via) {
+        members.remove(member, via);
     }
 
     /** Starts the node without data, because etcd refuses to start with the data of a removed member. */
     @Override
-    public void addMember(Node newcomer, Node asked, Options options) {
+    public void addMember(Node newcomer, Node via, Options options) {
         newcomer.shell().remove(DATA + "/member");
-        program.use(newcomer, program.used(asked));
+        program.use(newcomer, program.used(via));
         tls.prepare(newcomer, options);
-        if (tls.login(asked).hasUser()) {
+        if (tls.login(via).hasUser()) {
             tls.logInAsRoot(newcomer);
         }
-        launch(newcomer, members.add(newcomer, asked), "existing", options);
+        launch(newcomer, members.add(newcomer, via), "existing", options);
     }
 
     @Override
     public boolean hasCaughtUp(Node node) {
-        return status.readsLinearizably(node, TO_READ);
+        return status.readsLinearizably(node, READ_TIMEOUT);
     }
 
     @Override
@@ -300,7 +300,7 @@ public final class Etcd
     @Override
     public Backup backUp(Cluster cluster, Options options) {
         Node source = cluster.nodes().stream()
-                .filter(node -> status.readsLinearizably(node, TO_READ))
+                .filter(node -> status.readsLinearizably(node, READ_TIMEOUT))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no member answers a linearizable read"));
         return EtcdSnapshot.take(
@@ -313,16 +313,16 @@ public final class Etcd
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<String> silent =
-                AllAtOnce.map(cluster.nodes(), node -> status.readsLinearizably(node, patience) ? "" : node.name())
+                AllAtOnce.map(cluster.nodes(), node -> status.readsLinearizably(node, timeout) ? "" : node.name())
                         .stream()
                         .filter(name -> !name.isEmpty())
                         .toList();
         if (!silent.isEmpty()) {
             return Optional.of("no linearizable read from " + String.join(" ", silent));
         }
-        List<EtcdStatus.View> views = views(cluster, patience).toList();
+        List<EtcdStatus.View> views = views(cluster, timeout).toList();
         long opinions = views.stream()
                 .map(view -> view.leader() + "/" + view.term())
                 .distinct()
@@ -335,8 +335,8 @@ public final class Etcd
         return Optional.empty();
     }
 
-    private Stream<EtcdStatus.View> views(Cluster cluster, Duration patience) {
-        return AllAtOnce.map(cluster.nodes(), node -> status.view(node, patience)).stream()
+    private Stream<EtcdStatus.View> views(Cluster cluster, Duration timeout) {
+        return AllAtOnce.map(cluster.nodes(), node -> status.view(node, timeout)).stream()
                 .flatMap(Optional::stream);
     }
 

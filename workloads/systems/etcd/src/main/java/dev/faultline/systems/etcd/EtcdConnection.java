@@ -95,7 +95,7 @@ final class EtcdConnection implements KeyValueTransactions.Connection {
      * Whether etcd itself answered that there is no such lease. Most calls of the driver fail with gRPC's own exception, a renewal with the
      * driver's.
      */
-    static boolean saysNotFound(Exception failure) {
+    static boolean isNotFound(Exception failure) {
         return EtcdExceptionFactory.toEtcdException(failure).getErrorCode() == ErrorCode.NOT_FOUND;
     }
 
@@ -105,7 +105,7 @@ final class EtcdConnection implements KeyValueTransactions.Connection {
             await(reply);
             return true;
         } catch (Exception e) {
-            if (saysNotFound(e)) {
+            if (isNotFound(e)) {
                 return false;
             }
             throw e;

@@ -65,7 +65,10 @@ final class EtcdElections implements LeaderElections {
                 .withPrevKV(true)
                 .build();
         Watch.Watcher watcher = client.getWatchClient()
-                .watch(bytes(WATCHED), fromNow, news -> news.getEvents().forEach(event -> tell(event, listener)));
+                .watch(
+                        bytes(WATCHED),
+                        fromNow,
+                        response -> response.getEvents().forEach(event -> dispatch(event, listener)));
         CompletableFuture<Long> epoch = client.getElectionClient()
                 .campaign(bytes("election/line"), lease, bytes(Long.toString(number)))
                 .thenApply(won -> {
@@ -76,7 +79,7 @@ final class EtcdElections implements LeaderElections {
         return number;
     }
 
-    private static void tell(WatchEvent event, Listener listener) {
+    private static void dispatch(WatchEvent event, Listener listener) {
         if (event.getEventType() == WatchEvent.EventType.DELETE) {
             listener.gone(event.getPrevKV().getCreateRevision());
         } else if (event.getKeyValue().getKey().equals(LEADER)) {

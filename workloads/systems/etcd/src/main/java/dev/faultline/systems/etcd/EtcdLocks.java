@@ -80,11 +80,11 @@ final class EtcdLocks implements FencedLocks {
 
     private @Nullable Long makeKey(ByteSequence key, long granted) throws Exception {
         PutOption leased = PutOption.builder().withLeaseId(granted).build();
-        TxnResponse made = make(kv.txn()
+        TxnResponse created = make(kv.txn()
                 .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.createRevision(0)))
                 .Then(Op.put(key, bytes("held"), leased))
                 .commit());
-        return made.isSucceeded() ? made.getHeader().getRevision() : null;
+        return created.isSucceeded() ? created.getHeader().getRevision() : null;
     }
 
     /** etcd checks the lease before it attaches a key, so a missing lease is a definite failure. */
@@ -92,7 +92,7 @@ final class EtcdLocks implements FencedLocks {
         try {
             return connection.await(reply);
         } catch (Exception e) {
-            throw EtcdConnection.saysNotFound(e)
+            throw EtcdConnection.isNotFound(e)
                     ? new DefiniteFailure("the lease had run out before the lock was asked for", e)
                     : e;
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Reads and changes etcd's member list by running {@code etcdctl} on a node, against that node's member. */
 final class EtcdMembers {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String INITIAL_CLUSTER = "ETCD_INITIAL_CLUSTER=";
 
     private final EtcdTls tls;
@@ -40,11 +40,11 @@ final class EtcdMembers {
     }
 
     /** The members' node names. A member that matches no node is listed by its etcd name, or else by its peer URL. */
-    Optional<SortedSet<String>> names(Node teller, Cluster cluster) {
-        return list(teller).map(members -> {
+    Optional<SortedSet<String>> names(Node via, Cluster cluster) {
+        return list(via).map(members -> {
             SortedSet<String> names = new TreeSet<>();
             members.forEach(member -> names.add(Stream.concat(cluster.nodes().stream(), cluster.spares().stream())
-                    .filter(node -> tls.url(teller, node, Etcd.PEER_PORT).equals(member.peerUrl()))
+                    .filter(node -> tls.url(via, node, Etcd.PEER_PORT).equals(member.peerUrl()))
                     .map(Node::name)
                     .findFirst()
                     .orElse(member.name().isEmpty() ? member.peerUrl() : member.name())));
@@ -52,8 +52,8 @@ final class EtcdMembers {
         });
     }
 
-    private Optional<List<Member>> list(Node teller) {
-        Shell.Result result = ask(teller, "list");
+    private Optional<List<Member>> list(Node via) {
+        Shell.Result result = etcdctl(via, "list");
         return result.ok()
                 ? Optional.of(result.out()
                         .lines()
@@ -66,13 +66,13 @@ final class EtcdMembers {
     /**
      * @throws ShellException if the node is not a member, or with etcd's message if etcd refuses
      */
-    void remove(Node node, Node asked) {
-        String url = tls.url(asked, node, Etcd.PEER_PORT);
-        Member member = list(asked).orElse(List.of()).stream()
+    void remove(Node node, Node via) {
+        String url = tls.url(via, node, Etcd.PEER_PORT);
+        Member member = list(via).orElse(List.of()).stream()
                 .filter(m -> m.peerUrl().equals(url))
                 .findFirst()
-                .orElseThrow(() -> new ShellException(asked + " tells of no member at " + url, null));
-        ask(asked, "remove", member.id()).orThrow();
+                .orElseThrow(() -> new ShellException(via + " tells of no member at " + url, null));
+        etcdctl(via, "remove", member.id()).orThrow();
     }
 
     /**
@@ -81,26 +81,26 @@ final class EtcdMembers {
      * @return all members with their peer URLs, for the new node's {@code --initial-cluster}
      * @throws ShellException with etcd's message if etcd refuses
      */
-    String add(Node newcomer, Node asked) {
-        String said = ask(asked, "add", newcomer.name(), "--peer-urls=" + tls.url(asked, newcomer, Etcd.PEER_PORT))
+    String add(Node newcomer, Node via) {
+        String output = etcdctl(via, "add", newcomer.name(), "--peer-urls=" + tls.url(via, newcomer, Etcd.PEER_PORT))
                 .orThrow();
-        return initialCluster(said);
+        return initialCluster(output);
     }
 
     /** Extracts the initial cluster from the output of {@code etcdctl member add}. */
-    static String initialCluster(String said) {
-        return said.lines()
+    static String initialCluster(String output) {
+        return output.lines()
                 .filter(line -> line.startsWith(INITIAL_CLUSTER))
                 .map(line -> line.substring(INITIAL_CLUSTER.length()).replace("\"", ""))
                 .findFirst()
-                .orElseThrow(() -> new ShellException("etcdctl did not say who the members are: " + said, null));
+                .orElseThrow(() -> new ShellException("etcdctl did not say who the members are: " + output, null));
     }
 
-    private Shell.Result ask(Node node, String... words) {
+    private Shell.Result etcdctl(Node node, String... words) {
         List<String> command = new ArrayList<>(List.of("env", "ETCDCTL_API=3", "etcdctl"));
         command.addAll(tls.etcdctlFlags(node));
         command.addAll(List.of("--dial-timeout=2s", "--command-timeout=5s", "member"));
         command.addAll(List.of(words));
-        return node.shell().exec(PATIENCE, command);
+        return node.shell().exec(TIMEOUT, command);
     }
 }

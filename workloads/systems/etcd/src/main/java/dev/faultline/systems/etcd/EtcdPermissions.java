@@ -139,7 +139,7 @@ final class EtcdPermissions implements Permissions {
             send(USER, PASSWORD, KVGrpc.newBlockingStub(channel), request);
             return true;
         } catch (StatusRuntimeException e) {
-            if (says(e, "permission denied")) {
+            if (hasError(e, "permission denied")) {
                 return false;
             }
             throw e;
@@ -158,9 +158,9 @@ final class EtcdPermissions implements Permissions {
         try {
             request.accept(inTime(stub).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header)));
         } catch (StatusRuntimeException e) {
-            if (EtcdGateway.TOKEN_ERRORS.stream().anyMatch(error -> says(e, error))) {
+            if (EtcdGateway.TOKEN_ERRORS.stream().anyMatch(error -> hasError(e, error))) {
                 // A JWT, which has three parts, contains the revision. A simple token was only overtaken by a change.
-                if (!says(e, EtcdGateway.OLD_REVISION) || token.matches(".*\\..*\\..*")) {
+                if (!hasError(e, EtcdGateway.OLD_REVISION) || token.matches(".*\\..*\\..*")) {
                     tokens.remove(user, token);
                 }
                 throw new DefiniteFailure(String.valueOf(e.getStatus().getDescription()), e);
@@ -194,7 +194,7 @@ final class EtcdPermissions implements Permissions {
             request.run();
             return true;
         } catch (StatusRuntimeException e) {
-            if (says(e, error)) {
+            if (hasError(e, error)) {
                 return false;
             }
             throw e;
@@ -202,7 +202,7 @@ final class EtcdPermissions implements Permissions {
     }
 
     /** Some releases pass on an error of their package {@code auth} without translating it. */
-    private static boolean says(StatusRuntimeException failure, String error) {
+    private static boolean hasError(StatusRuntimeException failure, String error) {
         return List.of("etcdserver: " + error, "auth: " + error)
                 .contains(String.valueOf(failure.getStatus().getDescription()));
     }

@@ -55,7 +55,7 @@ final class EtcdQueues implements Queues {
     @Override
     public @Nullable Long dequeue(String queue) throws Exception {
         while (true) {
-            List<KeyValue> found = lookAtHead(queue);
+            List<KeyValue> found = peek(queue);
             if (found.isEmpty()) {
                 return null;
             }
@@ -70,7 +70,7 @@ final class EtcdQueues implements Queues {
      * Reads the head. The dequeue has removed nothing yet, so a failure is definite. That matters because each dequeue
      * of unknown outcome excuses one lost element.
      */
-    private List<KeyValue> lookAtHead(String queue) throws InterruptedException, DefiniteFailure {
+    private List<KeyValue> peek(String queue) throws InterruptedException, DefiniteFailure {
         KV kv = reach();
         try {
             return connection.await(kv.get(bytes(prefix(queue)), oldest)).getKvs();

@@ -24,17 +24,17 @@ record EtcdSnapshot(Node source, Function<Node, List<String>> memberFlags) imple
     /** etcdctl refuses a directory that exists, and the data directory may be a mount point. */
     private static final String STAGING = "/var/tmp/faultline-etcd.restored";
 
-    private static final Duration TO_SAVE = Duration.ofSeconds(20);
-    private static final Duration TO_RESTORE = Duration.ofMinutes(2);
+    private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RESTORE_TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * @param source a member that has just answered a linearizable read, and so has applied every acknowledged write
      * @param connection the flags with which etcdctl reaches that member
      */
     static Backup take(Node source, List<String> connection, Function<Node, List<String>> memberFlags) {
-        Shell.Result result = source.shell().exec(TO_SAVE, command("save", connection));
+        Shell.Result result = source.shell().exec(SAVE_TIMEOUT, command("save", connection));
         if (!result.ok()) {
-            throw new ShellException("etcdctl snapshot save on " + source + " " + result.summary(TO_SAVE), null);
+            throw new ShellException("etcdctl snapshot save on " + source + " " + result.summary(SAVE_TIMEOUT), null);
         }
         return new EtcdSnapshot(source, memberFlags);
     }
@@ -52,9 +52,11 @@ record EtcdSnapshot(Node source, Function<Node, List<String>> memberFlags) imple
             List<String> restore = command("restore", memberFlags.apply(node));
             restore.add("--data-dir=" + STAGING);
             Rejected.ifFailed(
-                    "etcdctl snapshot restore on " + node, node.shell().exec(TO_RESTORE, restore), TO_RESTORE);
+                    "etcdctl snapshot restore on " + node,
+                    node.shell().exec(RESTORE_TIMEOUT, restore),
+                    RESTORE_TIMEOUT);
             node.shell()
-                    .exec(TO_RESTORE, List.of("cp", "-aT", STAGING, Etcd.DATA))
+                    .exec(RESTORE_TIMEOUT, List.of("cp", "-aT", STAGING, Etcd.DATA))
                     .orThrow();
         });
         return true;

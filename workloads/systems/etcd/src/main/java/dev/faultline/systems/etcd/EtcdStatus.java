@@ -48,19 +48,19 @@ final class EtcdStatus {
     }
 
     /** Whether the member answers at all, quorum or not. */
-    boolean answers(Node node, Duration patience) {
-        return ask(node, "/version", "", patience).isPresent();
+    boolean answers(Node node, Duration timeout) {
+        return query(node, "/version", "", timeout).isPresent();
     }
 
     /** Whether the member answers a read that went through Raft. */
-    boolean readsLinearizably(Node node, Duration patience) {
-        return ask(node, "/v3/kv/range", READ, patience)
+    boolean readsLinearizably(Node node, Duration timeout) {
+        return query(node, "/v3/kv/range", READ, timeout)
                 .filter(reply -> reply.has("header"))
                 .isPresent();
     }
 
-    Optional<View> view(Node node, Duration patience) {
-        return ask(node, "/v3/maintenance/status", "{}", patience)
+    Optional<View> view(Node node, Duration timeout) {
+        return query(node, "/v3/maintenance/status", "{}", timeout)
                 .filter(reply -> reply.has("header"))
                 .map(reply -> new View(
                         node,
@@ -70,8 +70,8 @@ final class EtcdStatus {
     }
 
     /** Sends a request on a new connection, because one from before a partition would not reflect the current state. */
-    Optional<JsonNode> ask(Node node, String path, String body, Duration patience) {
-        try (InputStream reply = EtcdGateway.open(endpoint.apply(node), path, body, patience)) {
+    Optional<JsonNode> query(Node node, String path, String body, Duration timeout) {
+        try (InputStream reply = EtcdGateway.open(endpoint.apply(node), path, body, timeout)) {
             return Optional.of(JSON.readTree(reply));
         } catch (IOException e) {
             return Optional.empty(); // an unreachable member has no status

@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
  * request.
  */
 final class EtcdVersions {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration TO_MIGRATE = Duration.ofSeconds(30);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration MIGRATE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(200);
 
-    private static final Pattern SAID = Pattern.compile("etcd Version: *(\\S+)");
+    private static final Pattern VERSION_LINE = Pattern.compile("etcd Version: *(\\S+)");
 
     /** An upgrade from 3.5 to 3.6 needs a minimum patch release (https://etcd.io/blog/2025/zombie_members_upgrade). */
     private static final int NEEDS_PATCH = 5;
@@ -71,11 +71,11 @@ final class EtcdVersions {
      * @param program the version output of the new binary, which starts like {@code etcd Version: 3.6.5}
      */
     static Optional<String> hindrance(String now, String program) {
-        Matcher said = SAID.matcher(program);
-        if (!said.find()) {
+        Matcher matcher = VERSION_LINE.matcher(program);
+        if (!matcher.find()) {
             return Optional.of("its binary does not report a version");
         }
-        String next = said.group(1);
+        String next = matcher.group(1);
         if (minor(next) < minor(now) || minor(next) > minor(now) + 1) {
             return Optional.of("etcd can upgrade only to the next minor version, not from " + now + " to " + next);
         }
@@ -91,15 +91,15 @@ final class EtcdVersions {
     }
 
     Optional<String> told(Node node) {
-        return ask(node).map(Told::server);
+        return query(node).map(Told::server);
     }
 
-    private Optional<Told> ask(Node node) {
-        return status.ask(node, "/version", "", PATIENCE).map(Told::parse);
+    private Optional<Told> query(Node node) {
+        return status.query(node, "/version", "", TIMEOUT).map(Told::parse);
     }
 
     private List<Told> all(Cluster cluster) {
-        return AllAtOnce.map(cluster.nodes(), this::ask).stream()
+        return AllAtOnce.map(cluster.nodes(), this::query).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -112,7 +112,7 @@ final class EtcdVersions {
     /** Enables a downgrade to this version, and waits until all members have migrated their data. */
     Optional<String> prepareReturn(Cluster cluster, String version) {
         int now = all(cluster).stream()
-                .mapToInt(told -> minor(told.cluster()))
+                .mapToInt(reply -> minor(reply.cluster()))
                 .max()
                 .orElse(-1);
         int back = minor(version);
@@ -126,17 +126,18 @@ final class EtcdVersions {
             return Optional.of("a cluster of etcd 3." + now + " cannot be downgraded to " + version);
         }
         String request = "{\"action\":\"ENABLE\",\"version\":\"3." + back + "\"}";
-        boolean asked = downgrade(cluster, request);
-        boolean migrated = Await.until(Clock.system(), TO_MIGRATE, PACE, () -> {
+        boolean accepted = downgrade(cluster, request);
+        boolean migrated = Await.until(Clock.system(), MIGRATE_TIMEOUT, POLL, () -> {
             List<Told> all = all(cluster);
-            return all.size() == cluster.nodes().size() && all.stream().allMatch(told -> minor(told.storage()) <= back);
+            return all.size() == cluster.nodes().size()
+                    && all.stream().allMatch(reply -> minor(reply.storage()) <= back);
         });
         if (migrated) {
             return Optional.empty();
         }
         boolean cancelled = downgrade(cluster, "{\"action\":\"CANCEL\"}");
         return Optional.of(
-                asked
+                accepted
                         ? "etcd does not migrate its data back" + (cancelled ? "" : ", and goes on trying")
                         : "etcd refuses");
     }
@@ -144,7 +145,7 @@ final class EtcdVersions {
     /** Whether a member took the request. */
     private boolean downgrade(Cluster cluster, String request) {
         return cluster.nodes().stream()
-                .anyMatch(node -> status.ask(node, "/v3/maintenance/downgrade", request, PATIENCE)
+                .anyMatch(node -> status.query(node, "/v3/maintenance/downgrade", request, TIMEOUT)
                         .isPresent());
     }
 }

@@ -95,14 +95,14 @@ final class EtcdWatches implements Watches {
                             : RequestOp.newBuilder().setRequestPut(put(change)));
         }
         TxnResponse response = kv().txn(request.build());
-        List<Change> made = new ArrayList<>();
+        List<Change> batch = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {
             if (changes.get(i).value() != null
                     || response.getResponses(i).getResponseDeleteRange().getDeleted() > 0) {
-                made.add(changes.get(i));
+                batch.add(changes.get(i));
             }
         }
-        return new Written(response.getHeader().getRevision(), made);
+        return new Written(response.getHeader().getRevision(), batch);
     }
 
     private static PutRequest put(Change change) {

@@ -31,10 +31,10 @@ record FencedKey(EtcdConnection connection, String name) implements FencedResour
             return true;
         }
         Op put = Op.put(key, content, PutOption.DEFAULT);
-        Cmp there = new Cmp(key, Cmp.Op.GREATER, CmpTarget.version(0));
+        Cmp exists = new Cmp(key, Cmp.Op.GREATER, CmpTarget.version(0));
         Cmp notNewer = new Cmp(key, Cmp.Op.LESS, CmpTarget.value(bytes(padded(token + 1))));
         TxnResponse outer = connection.await(kv.txn()
-                .If(there)
+                .If(exists)
                 .Then(Op.txn(new Cmp[] {notNewer}, new Op[] {put}, NOTHING))
                 .Else(put)
                 .commit());

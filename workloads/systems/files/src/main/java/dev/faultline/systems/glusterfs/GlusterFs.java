@@ -31,7 +31,7 @@ public final class GlusterFs
     private static final int MANAGEMENT_PORT = 24007;
     private static final int BRICK_PORT = 49152;
     private static final String LOG = "/var/log/faultline/glusterfs.log";
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Option QUORUM = Option.oneOf(
             "quorum",
             "auto: a mount serves requests only while it reaches two bricks; none: while it reaches any brick",
@@ -114,7 +114,7 @@ public final class GlusterFs
 
     @Override
     public boolean ready(Node node) {
-        return FileGateway.denial(node, "ready", GLANCE).isEmpty();
+        return FileGateway.denial(node, "ready", PROBE_TIMEOUT).isEmpty();
     }
 
     /** Finds the brick's process. Mounts and daemons are the same program under other names. */
@@ -129,8 +129,8 @@ public final class GlusterFs
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return FileGateway.amiss(cluster, patience);
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return FileGateway.amiss(cluster, timeout);
     }
 
     @Override

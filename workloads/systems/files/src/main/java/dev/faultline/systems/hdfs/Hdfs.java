@@ -38,7 +38,7 @@ public final class Hdfs implements SystemUnderTest, Killable, Pausable, HasDisk,
     private static final int ZOOKEEPER_PEER_PORT = 2888;
     private static final String PROGRAM = "java @/opt/hdfs/java.options dev.faultline.images.hdfs.Servers";
     private static final String LOG = "/var/log/faultline/hdfs.log";
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Option SYNC = Option.oneOf(
             "sync",
             "when a record is acknowledged; hsync: after the DataNodes have synced"
@@ -147,7 +147,7 @@ public final class Hdfs implements SystemUnderTest, Killable, Pausable, HasDisk,
 
     @Override
     public boolean ready(Node node) {
-        return FileGateway.denial(node, "ready", GLANCE).isEmpty();
+        return FileGateway.denial(node, "ready", PROBE_TIMEOUT).isEmpty();
     }
 
     @Override
@@ -173,16 +173,16 @@ public final class Hdfs implements SystemUnderTest, Killable, Pausable, HasDisk,
 
     @Override
     public Duration leaderApart() {
-        return GLANCE;
+        return PROBE_TIMEOUT;
     }
 
     @Override
     public Duration healthApart() {
-        return GLANCE;
+        return PROBE_TIMEOUT;
     }
 
     private static boolean isActive(Node node) {
-        return FileGateway.denial(node, "active", GLANCE).isEmpty();
+        return FileGateway.denial(node, "active", PROBE_TIMEOUT).isEmpty();
     }
 
     @Override
@@ -191,8 +191,8 @@ public final class Hdfs implements SystemUnderTest, Killable, Pausable, HasDisk,
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return FileGateway.amiss(cluster, patience);
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return FileGateway.amiss(cluster, timeout);
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.VoidDeserializer;
  * class requires a broker's response, or else a cluster that is down would appear available.
  */
 final class Consuming implements AutoCloseable {
-    private static final Duration TO_COME = Duration.ofMillis(100);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
     private final String topic;
     private final Consumer<Void, Long> consumer;
@@ -81,7 +81,7 @@ final class Consuming implements AutoCloseable {
         List<Entry> entries = fetch();
         if (entries.isEmpty()) {
             Set<TopicPartition> own = consumer.assignment();
-            answered(patience -> own.isEmpty() ? consumer.listTopics(patience) : consumer.endOffsets(own, patience));
+            answered(maxWait -> own.isEmpty() ? consumer.listTopics(maxWait) : consumer.endOffsets(own, maxWait));
         }
         return entries;
     }
@@ -101,7 +101,7 @@ final class Consuming implements AutoCloseable {
     }
 
     boolean hasCommitted(Map<TopicPartition, Long> ends) throws DefiniteFailure {
-        var committed = answered(patience -> consumer.committed(ends.keySet(), patience));
+        var committed = answered(maxWait -> consumer.committed(ends.keySet(), maxWait));
         return ends.entrySet().stream().allMatch(end -> {
             OffsetAndMetadata upTo = committed.get(end.getKey());
             return (upTo == null ? 0 : upTo.offset()) >= end.getValue();
@@ -109,7 +109,7 @@ final class Consuming implements AutoCloseable {
     }
 
     private List<Entry> fetch() {
-        ConsumerRecords<Void, Long> records = consumer.poll(TO_COME);
+        ConsumerRecords<Void, Long> records = consumer.poll(POLL_TIMEOUT);
         polledSinceCommit = true;
         next.putAll(records.nextOffsets());
         List<Entry> entries = new ArrayList<>();
@@ -121,9 +121,9 @@ final class Consuming implements AutoCloseable {
      * Runs a read-only request, whose timeout is a definite failure. It gets half of the timeout, because it is only
      * one part of an operation.
      */
-    private <T> T answered(Function<Duration, T> question) throws DefiniteFailure {
+    private <T> T answered(Function<Duration, T> query) throws DefiniteFailure {
         try {
-            return question.apply(timeout.dividedBy(2));
+            return query.apply(timeout.dividedBy(2));
         } catch (TimeoutException e) {
             throw new DefiniteFailure("no broker answered: " + e.getMessage(), e);
         }
@@ -132,6 +132,6 @@ final class Consuming implements AutoCloseable {
     /** Leaves its group, and commits nothing. */
     @Override
     public void close() {
-        consumer.close(CloseOptions.timeout(TO_COME));
+        consumer.close(CloseOptions.timeout(POLL_TIMEOUT));
     }
 }

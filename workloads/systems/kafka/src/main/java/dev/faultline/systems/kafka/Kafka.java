@@ -56,8 +56,8 @@ public final class Kafka
             "newest",
             "0");
 
-    private static final Duration GLANCE = Duration.ofMillis(700);
-    private static final Duration TO_ANSWER = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
 
     @Override
     public Optional<String> image(Options options) {
@@ -169,12 +169,12 @@ public final class Kafka
     @Override
     public void onceUp(Cluster cluster, Options options) throws IOException {
         for (Node node : cluster.nodes()) {
-            if (!Questions.toBroker(node, TO_ANSWER).hasOrMakes(List.of(KafkaLogs.TOPIC, BrokerQueues.QUEUE))) {
+            if (!Questions.toBroker(node, REPLY_TIMEOUT).hasOrMakes(List.of(KafkaLogs.TOPIC, BrokerQueues.QUEUE))) {
                 throw new IOException(node + " lacks topics");
             }
         }
         // Brokers know of a topic before they have made its logs.
-        Questions first = Questions.toBroker(cluster.nodes().get(0), TO_ANSWER);
+        Questions first = Questions.toBroker(cluster.nodes().get(0), REPLY_TIMEOUT);
         for (String topic : first.metadata().buildCluster().topics()) {
             first.ends(topic);
         }
@@ -182,7 +182,7 @@ public final class Kafka
 
     @Override
     public boolean ready(Node node) {
-        return Questions.isAnsweredBy(node, GLANCE);
+        return Questions.isAnsweredBy(node, PROBE_TIMEOUT);
     }
 
     @Override
@@ -193,7 +193,9 @@ public final class Kafka
     @Override
     public Optional<Node> leader(Cluster cluster) {
         return cluster
-                .map(cluster.nodes(), node -> Questions.epochLedBy(node, GLANCE).map(epoch -> Map.entry(node, epoch)))
+                .map(
+                        cluster.nodes(),
+                        node -> Questions.epochLedBy(node, PROBE_TIMEOUT).map(epoch -> Map.entry(node, epoch)))
                 .stream()
                 .flatMap(Optional::stream)
                 .max(Map.Entry.comparingByValue())
@@ -206,21 +208,23 @@ public final class Kafka
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return cluster.map(cluster.nodes(), node -> amiss(node, cluster.nodes().size(), patience)).stream()
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return cluster
+                .map(cluster.nodes(), node -> problem(node, cluster.nodes().size(), timeout))
+                .stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> amiss(Node node, int nodes, Duration patience) {
+    private static Optional<String> problem(Node node, int nodes, Duration timeout) {
         try {
-            Questions questions = Questions.toBroker(node, patience);
-            MetadataResponse known = questions.metadata();
+            Questions requests = Questions.toBroker(node, timeout);
+            MetadataResponse known = requests.metadata();
             if (known.brokers().size() < nodes) {
                 return Optional.of(node + " knows " + known.brokers().size() + " of " + nodes + " brokers");
             }
             for (var topic : known.topicMetadata()) {
-                Optional<String> lack = TopicHealth.amiss(topic.partitionMetadata(), nodes, questions);
+                Optional<String> lack = TopicHealth.amiss(topic.partitionMetadata(), nodes, requests);
                 if (lack.isPresent()) {
                     return Optional.of(node + " says that " + lack.get());
                 }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * only dequeued messages.
  */
 final class KafkaQueue implements BrokerQueues {
-    private final Questions questions;
+    private final Questions requests;
     private final Producing producer;
     private final Consuming consumer;
 
     KafkaQueue(ClientSettings settings) {
         Map<String, Object> member = settings.member(QUEUE);
         member.put("max.poll.records", 1);
-        this.questions = settings.questions();
+        this.requests = settings.questions();
         this.producer = new Producing(QUEUE, settings);
         this.consumer = new Consuming(QUEUE, member, settings.timeout());
     }
@@ -47,7 +47,7 @@ final class KafkaQueue implements BrokerQueues {
     @Override
     public boolean isEmpty(String queue) throws DefiniteFailure {
         try {
-            return consumer.hasCommitted(questions.ends(QUEUE));
+            return consumer.hasCommitted(requests.ends(QUEUE));
         } catch (IOException e) {
             throw new DefiniteFailure("where the queue ends is not known: " + e.getMessage(), e);
         }

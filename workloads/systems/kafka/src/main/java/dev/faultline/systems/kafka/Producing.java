@@ -31,7 +31,7 @@ final class Producing implements AutoCloseable {
 
     private final String topic;
     private final boolean sendsOnce;
-    private final Maker maker;
+    private final Maker factory;
     private @Nullable Producer<Void, Long> producer;
     private boolean begun;
 
@@ -47,10 +47,10 @@ final class Producing implements AutoCloseable {
                 id -> new KafkaProducer<>(settings.producer(id), new VoidSerializer(), new LongSerializer()));
     }
 
-    Producing(String topic, boolean sendsOnce, Maker maker) {
+    Producing(String topic, boolean sendsOnce, Maker factory) {
         this.topic = topic;
         this.sendsOnce = sendsOnce;
-        this.maker = maker;
+        this.factory = factory;
     }
 
     int partitions() throws DefiniteFailure {
@@ -62,7 +62,7 @@ final class Producing implements AutoCloseable {
             return offset(ready(false).send(record(message)));
         } catch (NotEnoughReplicasException | InvalidTimestampException e) {
             // The broker checks both before it appends, but with retries an earlier attempt may have succeeded.
-            throw sendsOnce ? new DefiniteFailure(told(e), e) : e;
+            throw sendsOnce ? new DefiniteFailure(describe(e), e) : e;
         }
     }
 
@@ -77,7 +77,7 @@ final class Producing implements AutoCloseable {
             }
         } catch (KafkaException e) {
             ready.abortTransaction();
-            throw new DefiniteFailure("aborted after " + told(e), e);
+            throw new DefiniteFailure("aborted after " + describe(e), e);
         }
         if (commits) {
             ready.commitTransaction();
@@ -89,7 +89,7 @@ final class Producing implements AutoCloseable {
 
     private Producer<Void, Long> ready(boolean transactional) throws DefiniteFailure {
         if (producer == null) {
-            producer = maker.make(transactional ? "faultline-" + TRANSACTIONAL_IDS.incrementAndGet() : null);
+            producer = factory.make(transactional ? "faultline-" + TRANSACTIONAL_IDS.incrementAndGet() : null);
         }
         try {
             producer.partitionsFor(topic);
@@ -119,7 +119,7 @@ final class Producing implements AutoCloseable {
         }
     }
 
-    private static String told(KafkaException failure) {
+    private static String describe(KafkaException failure) {
         return failure.getClass().getSimpleName() + ": " + failure.getMessage();
     }
 

@@ -57,13 +57,13 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
 
     private static final TopicPartition QUORUM = new TopicPartition("__cluster_metadata", 0);
 
-    static Questions toBroker(Node node, Duration patience) {
-        return new Questions(node.fromHere(BrokerSettings.CLIENT_PORT), BrokerLogin.NONE, patience);
+    static Questions toBroker(Node node, Duration timeout) {
+        return new Questions(node.fromHere(BrokerSettings.CLIENT_PORT), BrokerLogin.NONE, timeout);
     }
 
-    static boolean isAnsweredBy(Node node, Duration patience) {
+    static boolean isAnsweredBy(Node node, Duration timeout) {
         try {
-            toBroker(node, patience).metadata();
+            toBroker(node, timeout).metadata();
             return true;
         } catch (IOException e) {
             return false; // a broker that does not respond is not ready
@@ -74,11 +74,11 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
      * The epoch in which the node claims to be the active controller; empty if it does not claim that or does not
      * respond.
      */
-    static Optional<Integer> epochLedBy(Node node, Duration patience) {
+    static Optional<Integer> epochLedBy(Node node, Duration timeout) {
         try {
             InetSocketAddress controller = node.fromHere(BrokerSettings.CONTROLLER_PORT);
-            var answer = (DescribeQuorumResponse) new Questions(controller, BrokerLogin.NONE, patience)
-                    .ask(new DescribeQuorumRequest.Builder(DescribeQuorumRequest.singletonRequest(QUORUM)));
+            var answer = (DescribeQuorumResponse) new Questions(controller, BrokerLogin.NONE, timeout)
+                    .call(new DescribeQuorumRequest.Builder(DescribeQuorumRequest.singletonRequest(QUORUM)));
             return answer.data().topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .filter(quorum -> quorum.errorCode() == Errors.NONE.code())
@@ -91,7 +91,7 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
 
     /** The brokers that are up, and all topics. */
     MetadataResponse metadata() throws IOException {
-        return (MetadataResponse) ask(MetadataRequest.Builder.allTopics());
+        return (MetadataResponse) call(MetadataRequest.Builder.allTopics());
     }
 
     /** Creates those of the topics that do not exist, each with this number of partitions and of replicas. */
@@ -103,7 +103,7 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
             created.add(
                     new CreatableTopic().setName(topic).setNumPartitions(size).setReplicationFactor((short) size));
         }
-        var answer = (CreateTopicsResponse) ask(new CreateTopicsRequest.Builder(wanted));
+        var answer = (CreateTopicsResponse) call(new CreateTopicsRequest.Builder(wanted));
         for (var result : answer.data().topics()) {
             Errors error = Errors.forCode(result.errorCode());
             if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
@@ -118,12 +118,12 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
      * create missing ones.
      */
     boolean hasOrMakes(List<String> topics) throws IOException {
-        boolean has = ((MetadataResponse) ask(new MetadataRequest.Builder(topics, true)))
+        boolean has = ((MetadataResponse) call(new MetadataRequest.Builder(topics, true)))
                 .errors()
                 .isEmpty();
         for (CoordinatorType type : List.of(CoordinatorType.GROUP, CoordinatorType.TRANSACTION)) {
             var any = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of("any"));
-            has &= ((FindCoordinatorResponse) ask(new FindCoordinatorRequest.Builder(any)))
+            has &= ((FindCoordinatorResponse) call(new FindCoordinatorRequest.Builder(any)))
                     .coordinators().stream().allMatch(found -> found.errorCode() == Errors.NONE.code());
         }
         return has;
@@ -145,8 +145,8 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(topic)
                 .setConfigurationKeys(List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG));
-        var answer = (DescribeConfigsResponse)
-                ask(new DescribeConfigsRequest.Builder(new DescribeConfigsRequestData().setResources(List.of(wanted))));
+        var answer = (DescribeConfigsResponse) call(
+                new DescribeConfigsRequest.Builder(new DescribeConfigsRequestData().setResources(List.of(wanted))));
         return answer.data().results().stream()
                 .flatMap(result -> result.configs().stream())
                 .map(setting -> Integer.valueOf(setting.value()))
@@ -167,7 +167,7 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
                             .setPartitionIndex(each.partition())
                             .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP));
         }
-        var question = ListOffsetsRequest.Builder.forReplica(
+        var request = ListOffsetsRequest.Builder.forReplica(
                         ApiKeys.LIST_OFFSETS.latestVersion(false), ListOffsetsRequest.DEBUGGING_REPLICA_ID)
                 .setTargetTimes(List.of(wanted));
         Map<TopicPartition, Set<Long>> ends = new HashMap<>();
@@ -176,7 +176,7 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
                 throw new IOException("broker " + replica.id() + " is away");
             }
             var answer = (ListOffsetsResponse)
-                    new Questions(new InetSocketAddress(replica.host(), replica.port()), login, patience).ask(question);
+                    new Questions(new InetSocketAddress(replica.host(), replica.port()), login, patience).call(request);
             for (var end : answer.topics().get(0).partitions()) {
                 if (end.errorCode() != Errors.NONE.code()) {
                     throw new IOException("broker " + replica.id() + " answers " + Errors.forCode(end.errorCode()));
@@ -189,18 +189,18 @@ record Questions(InetSocketAddress address, BrokerLogin login, Duration patience
     }
 
     /** Uses the latest version of the request that both the driver and the node know. */
-    private AbstractResponse ask(AbstractRequest.Builder<?> question) throws IOException {
+    private AbstractResponse call(AbstractRequest.Builder<?> builder) throws IOException {
         try (Socket socket = login.socket(address.getHostString())) {
             socket.setSoTimeout((int) patience.toMillis());
             socket.connect(address, socket.getSoTimeout());
             var known = ((ApiVersionsResponse) exchange(socket, new ApiVersionsRequest.Builder().build((short) 0)))
-                    .apiVersion(question.apiKey().id);
+                    .apiVersion(builder.apiKey().id);
             if (known == null) {
-                throw new IOException(address + " does not support the request " + question.apiKey());
+                throw new IOException(address + " does not support the request " + builder.apiKey());
             }
             login.logIn(request -> exchange(socket, request));
-            short version = (short) Math.min(known.maxVersion(), question.latestAllowedVersion());
-            return exchange(socket, question.build(version));
+            short version = (short) Math.min(known.maxVersion(), builder.latestAllowedVersion());
+            return exchange(socket, builder.build(version));
         }
     }
 

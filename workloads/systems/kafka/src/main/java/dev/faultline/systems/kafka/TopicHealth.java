@@ -33,18 +33,18 @@ final class TopicHealth {
                 return Optional.of(partition.topicPartition + " has no leader");
             }
         }
-        List<PartitionMetadata> lacking = partitions.stream()
+        List<PartitionMetadata> degraded = partitions.stream()
                 .filter(partition -> partition.inSyncReplicaIds.size() < replicas)
                 .toList();
-        if (lacking.isEmpty()) {
+        if (degraded.isEmpty()) {
             return Optional.empty();
         }
         try {
             Map<TopicPartition, Set<Long>> ends =
-                    brokers.endsOnReplicas(lacking.get(0).topic());
+                    brokers.endsOnReplicas(degraded.get(0).topic());
             int needed = Math.max(
-                    replicas / 2 + 1, brokers.leastInSync(lacking.get(0).topic()));
-            return lacking.stream()
+                    replicas / 2 + 1, brokers.leastInSync(degraded.get(0).topic()));
+            return degraded.stream()
                     .filter(partition -> partition.inSyncReplicaIds.size() < needed
                             || ends.getOrDefault(partition.topicPartition, Set.of())
                                             .size()
@@ -52,7 +52,7 @@ final class TopicHealth {
                     .map(TopicHealth::lack)
                     .findFirst();
         } catch (IOException e) {
-            return Optional.of(lack(lacking.get(0)) + ", and its replicas cannot be compared: " + e.getMessage());
+            return Optional.of(lack(degraded.get(0)) + ", and its replicas cannot be compared: " + e.getMessage());
         }
     }
 

@@ -63,7 +63,7 @@ public final class MongoDb extends MongoSystem {
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return SET.problem(cluster, patience);
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return SET.problem(cluster, timeout);
     }
 }

@@ -131,9 +131,9 @@ public final class ShardedMongoDb extends MongoSystem implements KillsAllProcess
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return CONFIG.problem(cluster, patience)
-                .or(() -> DATA.problem(cluster, patience))
-                .or(() -> super.recovered(cluster, patience));
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return CONFIG.problem(cluster, timeout)
+                .or(() -> DATA.problem(cluster, timeout))
+                .or(() -> super.recovered(cluster, timeout));
     }
 }

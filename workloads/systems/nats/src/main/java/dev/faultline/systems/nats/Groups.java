@@ -25,59 +25,59 @@ record Groups(List<Node> nodes, List<Group> told) {
      * @param written for a stream, the number of messages so far
      */
     record Group(String teller, String name, String leader, boolean current, long written) {
-        private static Group of(Node teller, String name, JsonNode cluster, long written) {
+        private static Group of(Node node, String name, JsonNode cluster, long written) {
             boolean current = cluster.path("replicas")
                     .valueStream()
                     .allMatch(replica -> replica.path("current").asBoolean());
-            return new Group(teller.name(), name, cluster.path("leader").asText(), current, written);
+            return new Group(node.name(), name, cluster.path("leader").asText(), current, written);
         }
     }
 
-    static Groups of(List<Node> nodes, Duration patience) {
+    static Groups of(List<Node> nodes, Duration timeout) {
         return new Groups(
                 nodes,
-                AllAtOnce.map(nodes, node -> view(node, patience).orElse(List.of())).stream()
+                AllAtOnce.map(nodes, node -> view(node, timeout).orElse(List.of())).stream()
                         .flatMap(List::stream)
                         .toList());
     }
 
     /** Empty when the node does not answer. */
-    static Optional<List<Group>> view(Node node, Duration patience) {
+    static Optional<List<Group>> view(Node node, Duration timeout) {
         try {
-            return Optional.of(parse(node, ask(node, patience)));
+            return Optional.of(parse(node, query(node, timeout)));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
     /** Whether the node says that it runs without JetStream, as it does once its disk was full. */
-    static boolean isTurnedOff(Node node, Duration patience) {
+    static boolean isTurnedOff(Node node, Duration timeout) {
         try {
-            return ask(node, patience).path("disabled").asBoolean();
+            return query(node, timeout).path("disabled").asBoolean();
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static JsonNode ask(Node node, Duration patience) throws IOException {
+    private static JsonNode query(Node node, Duration timeout) throws IOException {
         String url = "http://" + node.endpoint(Nats.MONITOR_PORT) + "/jsz?consumers=true";
-        JsonNode reply = new AdminRequest(url, patience).json();
+        JsonNode reply = new AdminRequest(url, timeout).json();
         if (!reply.isObject()) {
             throw new IOException("no JSON from " + node);
         }
         return reply;
     }
 
-    static List<Group> parse(Node teller, JsonNode all) {
-        List<Group> groups = new ArrayList<>(List.of(Group.of(teller, "the cluster", all.path("meta_cluster"), 0)));
+    static List<Group> parse(Node node, JsonNode all) {
+        List<Group> groups = new ArrayList<>(List.of(Group.of(node, "the cluster", all.path("meta_cluster"), 0)));
         for (JsonNode stream : all.findPath("stream_detail")) {
             groups.add(Group.of(
-                    teller,
+                    node,
                     "stream " + stream.path("name").asText(),
                     stream.path("cluster"),
                     stream.at("/state/last_seq").asLong()));
             for (JsonNode consumer : stream.path("consumer_detail")) {
-                groups.add(Group.of(teller, "consumer " + consumer.path("name").asText(), consumer.path("cluster"), 0));
+                groups.add(Group.of(node, "consumer " + consumer.path("name").asText(), consumer.path("cluster"), 0));
             }
         }
         return groups;

@@ -55,8 +55,8 @@ public final class Nats
     private static final String OF_DEBIAN = "2.9";
     private static final Releases RELEASES = new Releases("nats", "2.10.0", List.of("2.15", OF_DEBIAN), Map.of());
     private static final String SYNC = "sync-interval";
-    private static final Duration GLANCE = Duration.ofMillis(700);
-    private static final Duration TO_CREATE = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(10);
 
     @Override
     public Optional<String> image() {
@@ -174,7 +174,7 @@ public final class Nats
 
     @Override
     public void onceUp(Cluster cluster, Options options) throws Exception {
-        try (NatsConnection connection = new NatsConnection(cluster.nodes().get(0), TO_CREATE)) {
+        try (NatsConnection connection = new NatsConnection(cluster.nodes().get(0), CREATE_TIMEOUT)) {
             NatsQueues.create(connection.management(), cluster.nodes().size());
             NatsRegisters.create(connection.management(), cluster.nodes().size(), options);
         }
@@ -197,7 +197,7 @@ public final class Nats
 
     @Override
     public boolean ready(Node node) {
-        return Groups.view(node, GLANCE).isPresent();
+        return Groups.view(node, PROBE_TIMEOUT).isPresent();
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class Nats
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return Groups.of(cluster.nodes(), GLANCE).leader();
+        return Groups.of(cluster.nodes(), PROBE_TIMEOUT).leader();
     }
 
     @Override
@@ -221,8 +221,8 @@ public final class Nats
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return Groups.of(cluster.nodes(), patience).amiss();
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return Groups.of(cluster.nodes(), timeout).amiss();
     }
 
     @Override
@@ -236,7 +236,7 @@ public final class Nats
      */
     @Override
     public boolean hasGivenUpDisk(Node node) {
-        return Groups.isTurnedOff(node, TO_CREATE)
+        return Groups.isTurnedOff(node, CREATE_TIMEOUT)
                 || process(node)
                         .filter(process -> node.shell()
                                         .exec("grep", "-qiE", writeErrorOf(process), LOG)

@@ -25,7 +25,7 @@ final class NatsConnection implements AutoCloseable {
     private static final String NO_RESPONDERS = "Error Publishing: 503";
 
     final Connection driver;
-    final JetStreamOptions patience;
+    final JetStreamOptions streamOptions;
 
     NatsConnection(Node node, Duration timeout) throws IOException, InterruptedException {
         this(node, node.fromHere(Nats.CLIENT_PORT), Login.NONE, timeout);
@@ -33,7 +33,7 @@ final class NatsConnection implements AutoCloseable {
 
     NatsConnection(Node node, InetSocketAddress server, Login login, Duration timeout)
             throws IOException, InterruptedException {
-        this.patience = JetStreamOptions.builder().requestTimeout(timeout).build();
+        this.streamOptions = JetStreamOptions.builder().requestTimeout(timeout).build();
         HandshakeFailure handshake = new HandshakeFailure();
         Options.Builder options = Options.builder()
                 .server("nats://" + server.getHostString() + ":" + server.getPort())
@@ -65,7 +65,7 @@ final class NatsConnection implements AutoCloseable {
     }
 
     JetStreamManagement management() throws IOException {
-        return driver.jetStreamManagement(patience);
+        return driver.jetStreamManagement(streamOptions);
     }
 
     /**

@@ -65,7 +65,7 @@ final class NatsQueues implements BrokerQueues {
 
     @Override
     public void enqueue(String queue, long value) throws Exception {
-        JetStream stream = connection.driver.jetStream(connection.patience);
+        JetStream stream = connection.driver.jetStream(connection.streamOptions);
         NatsConnection.publish(() -> stream.publish(queue, NatsConnection.bytes(value)));
     }
 

@@ -55,7 +55,7 @@ final class NatsRegisters implements VersionedRegisters {
         this.confirms = options.get(READS.name()).equals("quorum");
         try {
             this.bucket = connection.driver.keyValue(
-                    BUCKET, KeyValueOptions.builder(connection.patience).build());
+                    BUCKET, KeyValueOptions.builder(connection.streamOptions).build());
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
@@ -103,7 +103,7 @@ final class NatsRegisters implements VersionedRegisters {
      * than the one that served the read.
      */
     private boolean isStill(String key, long revision) throws Exception {
-        JetStream stream = connection.driver.jetStream(connection.patience);
+        JetStream stream = connection.driver.jetStream(connection.streamOptions);
         PublishOptions unchanged = PublishOptions.builder()
                 .expectedLastSubjectSequence(revision)
                 .expectedLastSubjectSequenceSubject(SUBJECTS + key)

@@ -53,7 +53,7 @@ record NatsSets(NatsConnection connection) implements Sets {
 
     @Override
     public void add(long element) throws Exception {
-        JetStream stream = connection.driver.jetStream(connection.patience);
+        JetStream stream = connection.driver.jetStream(connection.streamOptions);
         NatsConnection.publish(() -> stream.publish(STREAM + "." + element, NatsConnection.bytes(element)));
     }
 
@@ -127,7 +127,7 @@ record NatsSets(NatsConnection connection) implements Sets {
                 if (delivered.size() % BATCH == 0) {
                     connection.driver.publish("$JS.API.CONSUMER.MSG.NEXT." + consumer, inbox.getSubject(), PULL);
                 }
-                Message message = NatsQueues.next(inbox, connection.patience.getRequestTimeout());
+                Message message = NatsQueues.next(inbox, connection.streamOptions.getRequestTimeout());
                 if (message == null) {
                     break;
                 }

@@ -23,8 +23,8 @@ import java.util.function.Function;
 
 /** The maintenance action that asks the leader of the clients' stream to hand over to another replica. */
 final class StepDown implements Action.Step {
-    private static final Duration TO_ANSWER = Duration.ofSeconds(2);
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Function<Node, InetSocketAddress> server;
     private final Login login;
@@ -46,20 +46,20 @@ final class StepDown implements Action.Step {
 
     @Override
     public String run(Node node, Cluster cluster, Duration timeout) throws Exception {
-        try (NatsConnection connection = new NatsConnection(node, server.apply(node), login, TO_ANSWER)) {
+        try (NatsConnection connection = new NatsConnection(node, server.apply(node), login, REPLY_TIMEOUT)) {
             JetStreamManagement streams = connection.management();
             StreamInfo used = streams.getStreams().stream()
                     .max(Comparator.comparingLong(info -> info.getStreamState().getLastSequence()))
                     .orElseThrow(() -> new IOException("there is no stream yet"));
             String stream = used.getConfiguration().getName();
             String before = leader(streams, stream).orElseThrow(() -> new IOException(stream + " has no leader"));
-            Message reply = connection.driver.request("$JS.API.STREAM.LEADER.STEPDOWN." + stream, null, TO_ANSWER);
+            Message reply = connection.driver.request("$JS.API.STREAM.LEADER.STEPDOWN." + stream, null, REPLY_TIMEOUT);
             String answer = reply == null || reply.getData() == null ? "" : new String(reply.getData(), UTF_8);
             if (!answer.contains("\"success\":true")) {
                 throw new IOException("the request to step down got " + (answer.isEmpty() ? "no answer" : answer));
             }
             AtomicReference<String> after = new AtomicReference<>(before);
-            if (!Await.until(Clock.system(), timeout.dividedBy(2), PACE, () -> {
+            if (!Await.until(Clock.system(), timeout.dividedBy(2), POLL, () -> {
                 leader(streams, stream).ifPresent(after::set);
                 return !before.equals(after.get());
             })) {

@@ -47,7 +47,7 @@ record Broker(Node node, Duration patience) {
 
     /** Sets a policy that mirrors classic queues on this many nodes. */
     void mirror(int copies, String syncMode) throws IOException {
-        String answer = ask("""
+        String answer = eval("""
                 rabbit_policy:set(<<"/">>, <<"mirrors">>, <<".*">>,
                   [{<<"ha-mode">>, <<"exactly">>}, {<<"ha-params">>, %d}, {<<"ha-sync-mode">>, <<"%s">>},
                    {<<"ha-promote-on-failure">>, <<"always">>}, {<<"ha-promote-on-shutdown">>, <<"always">>}],
@@ -59,12 +59,12 @@ record Broker(Node node, Duration patience) {
 
     /** The Erlang node name of the queue's leader, or an error message if the query fails. */
     String leader() {
-        return ask("[Q] = rabbit_amqqueue:list(), amqqueue:qnode(Q)");
+        return eval("[Q] = rabbit_amqqueue:list(), amqqueue:qnode(Q)");
     }
 
     /** Whether the queue itself says that it has no message. */
     boolean isEmpty() {
-        return ask(COUNT + "[One] = rabbit_amqqueue:list(), Count(One)").equals("0");
+        return eval(COUNT + "[One] = rabbit_amqqueue:list(), Count(One)").equals("0");
     }
 
     /**
@@ -72,12 +72,12 @@ record Broker(Node node, Duration patience) {
      * which would crash Mnesia minutes later.
      */
     boolean hasGivenUpDisk() {
-        return ask(LAME + "Lame orelse mnesia:sync_log() =/= ok").equals("true");
+        return eval(LAME + "Lame orelse mnesia:sync_log() =/= ok").equals("true");
     }
 
     /** Returns why the node is not a healthy member of a cluster of this size, or empty if it is one. */
-    Optional<String> amiss(int nodes) {
-        String answer = ask(COUNT + LAME + """
+    Optional<String> problem(int nodes) {
+        String answer = eval(COUNT + LAME + """
                 case Lame orelse {length(rabbit_nodes:all_running()), rabbit_node_monitor:partitions(),
                       is_list(catch lists:map(Count, rabbit_amqqueue:list()))} of
                   true -> 'has given up its disk';
@@ -94,16 +94,16 @@ record Broker(Node node, Duration patience) {
      * starting: listing queues reads the feature flags, and reading those while they load can hang the startup
      * (rabbitmq-server, pull request 8112).
      */
-    private String ask(String expression) {
+    private String eval(String expression) {
         String script =
                 "printf 'ready = rabbit_boot_state:get(), %s.\\n' \"$1\" | /usr/lib/erlang/bin/erl_call -R -e -c "
                         + Server.COOKIE + " -address 127.0.0.1:" + RabbitMq.PEER_PORT;
-        String said = node.shell()
+        String output = node.shell()
                 .exec(patience, List.of("sh", "-c", script, "sh", expression))
                 .out()
                 .strip();
-        return said.startsWith("{ok, ")
-                ? said.replaceAll("^\\{ok, '?|'?}$", "")
-                : ("does not answer " + said.lines().findFirst().orElse("")).strip();
+        return output.startsWith("{ok, ")
+                ? output.replaceAll("^\\{ok, '?|'?}$", "")
+                : ("does not answer " + output.lines().findFirst().orElse("")).strip();
     }
 }

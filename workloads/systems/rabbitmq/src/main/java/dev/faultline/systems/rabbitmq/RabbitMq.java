@@ -30,9 +30,9 @@ public final class RabbitMq
     private static final String LOG = "/var/log/faultline/rabbitmq.log";
     private static final String TYPE = "queue-type";
     private static final String SYNC = "ha-sync-mode";
-    private static final Duration GLANCE = Duration.ofSeconds(1);
-    private static final Duration TO_TELL = Duration.ofSeconds(3);
-    private static final Duration TO_CREATE = Duration.ofSeconds(20);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(20);
 
     @Override
     public String name() {
@@ -102,9 +102,9 @@ public final class RabbitMq
         int nodes = cluster.nodes().size();
         boolean mirrored = options.get(TYPE).equals("mirrored");
         if (mirrored) {
-            new Broker(first, TO_CREATE).mirror(quorum(nodes), options.get(SYNC));
+            new Broker(first, CREATE_TIMEOUT).mirror(quorum(nodes), options.get(SYNC));
         }
-        try (RabbitQueues queues = new RabbitQueues(first, TO_CREATE)) {
+        try (RabbitQueues queues = new RabbitQueues(first, CREATE_TIMEOUT)) {
             queues.declare(
                     mirrored ? Map.of() : Map.of("x-queue-type", "quorum", "x-quorum-initial-group-size", nodes));
         }
@@ -127,7 +127,7 @@ public final class RabbitMq
 
     @Override
     public boolean ready(Node node) {
-        return new Broker(node, GLANCE).greets();
+        return new Broker(node, PROBE_TIMEOUT).greets();
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class RabbitMq
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, TO_TELL).leader());
+        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, LEADER_TIMEOUT).leader());
         return cluster.nodes().stream()
                 .filter(node -> named.stream().filter(Server.name(node)::equals).count() >= quorum(named.size()))
                 .findFirst();
@@ -154,12 +154,12 @@ public final class RabbitMq
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return SystemUnderTest.super
-                .recovered(cluster, patience)
+                .recovered(cluster, timeout)
                 .or(() -> cluster.nodes().stream()
-                        .flatMap(node ->
-                                new Broker(node, patience).amiss(cluster.nodes().size()).stream())
+                        .flatMap(node -> new Broker(node, timeout)
+                                .problem(cluster.nodes().size()).stream())
                         .findFirst());
     }
 
@@ -170,7 +170,7 @@ public final class RabbitMq
 
     @Override
     public boolean hasGivenUpDisk(Node node) {
-        return new Broker(node, TO_CREATE).hasGivenUpDisk();
+        return new Broker(node, CREATE_TIMEOUT).hasGivenUpDisk();
     }
 
     @Override

@@ -8,7 +8,7 @@ record ClusterRegisters(Router router) implements Registers {
     @Override
     public @Nullable Long read(String key) throws Exception {
         String tag = tag(key);
-        String value = router.send(tag, to -> to.ask(server -> server.get(RedisRegisters.name(tag + key))));
+        String value = router.send(tag, to -> to.call(server -> server.get(RedisRegisters.name(tag + key))));
         return value == null ? null : Long.valueOf(value);
     }
 

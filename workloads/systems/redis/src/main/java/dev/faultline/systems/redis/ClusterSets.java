@@ -16,7 +16,7 @@ record ClusterSets(Router router) implements Sets {
     public void add(long element) throws Exception {
         int part = Math.floorMod(element, PARTS);
         router.send(Slots.tag(part), to -> {
-            to.ask(server -> server.sadd(key(part), Long.toString(element)));
+            to.call(server -> server.sadd(key(part), Long.toString(element)));
             to.awaitReplicas();
             return true;
         });
@@ -27,7 +27,7 @@ record ClusterSets(Router router) implements Sets {
         List<Long> elements = new ArrayList<>();
         for (int part = 0; part < PARTS; part++) {
             String key = key(part);
-            router.send(Slots.tag(part), to -> to.ask(server -> server.smembers(key)))
+            router.send(Slots.tag(part), to -> to.call(server -> server.smembers(key)))
                     .forEach(element -> elements.add(Long.valueOf(element)));
         }
         return elements;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param serves whether it considers the cluster up and, if it is a replica, is connected to its primary
  */
 record ClusterView(Server server, boolean serves, List<Member> members) {
-    private static final Set<String> WELL = Set.of("myself", "master", "slave", "nofailover");
+    private static final Set<String> HEALTHY = Set.of("myself", "master", "slave", "nofailover");
 
     /** A line of CLUSTER NODES: {@code id address@bus flags primary ping pong epoch link slots...}. */
     record Member(String address, boolean primary, boolean well, long epoch) {
@@ -24,17 +24,17 @@ record ClusterView(Server server, boolean serves, List<Member> members) {
             return new Member(
                     fields[1].substring(0, fields[1].indexOf('@')),
                     flags.contains("master"),
-                    WELL.containsAll(flags) && fields[7].equals("connected"),
+                    HEALTHY.containsAll(flags) && fields[7].equals("connected"),
                     Long.parseLong(fields[6]));
         }
     }
 
     /** Empty when it does not answer. */
-    static Optional<ClusterView> of(Server server, Duration patience) {
-        return RedisStatus.ask(
+    static Optional<ClusterView> of(Server server, Duration timeout) {
+        return RedisStatus.query(
                 server.node(),
                 server.port(),
-                patience,
+                timeout,
                 jedis -> new ClusterView(
                         server,
                         jedis.clusterInfo().contains("cluster_state:ok")
@@ -65,9 +65,9 @@ record ClusterView(Server server, boolean serves, List<Member> members) {
         }
         Map<String, Long> primaries = views.get(0).primaries();
         for (ClusterView view : views) {
-            long well = view.members.stream().filter(Member::well).count();
-            if (well != views.size()) {
-                return Optional.of(view.server + " can reach only " + well + " of " + views.size() + " servers");
+            long healthy = view.members.stream().filter(Member::well).count();
+            if (healthy != views.size()) {
+                return Optional.of(view.server + " can reach only " + healthy + " of " + views.size() + " servers");
             }
             if (!view.serves) {
                 return Optional.of(view.server + " reports the cluster as down, or is not connected to its primary");

@@ -44,7 +44,7 @@ public class Redis
     static final int PORT = 6379;
     static final int SENTINEL_PORT = 26379;
     private static final String SENTINEL_LOG = "/var/log/faultline/sentinel.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     private final Programs programs;
     private final RedisStatus status = new RedisStatus();
@@ -135,7 +135,7 @@ public class Redis
 
     @Override
     public boolean ready(Node node) {
-        return status.role(node, GLANCE).isPresent();
+        return status.role(node, PROBE_TIMEOUT).isPresent();
     }
 
     @Override
@@ -146,14 +146,14 @@ public class Redis
     /** The node that a majority of the sentinels names, if that node agrees that it is the primary. */
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        List<RedisStatus.SentinelView> views = views(cluster, GLANCE);
+        List<RedisStatus.SentinelView> views = views(cluster, PROBE_TIMEOUT);
         return cluster.nodes().stream()
                 .filter(node -> views.stream()
                                 .filter(view -> view.primary().equals(node.address()))
                                 .count()
                         > cluster.nodes().size() / 2)
                 .findFirst()
-                .filter(node -> status.role(node, GLANCE)
+                .filter(node -> status.role(node, PROBE_TIMEOUT)
                         .filter(RedisStatus.Role::primary)
                         .isPresent());
     }
@@ -164,17 +164,17 @@ public class Redis
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return Recovery.amiss(
                 cluster.nodes(),
-                views(cluster, patience),
-                AllAtOnce.map(cluster.nodes(), node -> status.role(node, patience)).stream()
+                views(cluster, timeout),
+                AllAtOnce.map(cluster.nodes(), node -> status.role(node, timeout)).stream()
                         .flatMap(Optional::stream)
                         .toList());
     }
 
-    private List<RedisStatus.SentinelView> views(Cluster cluster, Duration patience) {
-        return AllAtOnce.map(cluster.nodes(), node -> status.sentinel(node, patience)).stream()
+    private List<RedisStatus.SentinelView> views(Cluster cluster, Duration timeout) {
+        return AllAtOnce.map(cluster.nodes(), node -> status.sentinel(node, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -38,8 +38,8 @@ public class RedisCluster
     /** The offset of the cluster bus port from the client port. */
     private static final int BUS = 10_000;
 
-    private static final Duration GLANCE = Duration.ofMillis(700);
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Programs programs;
 
@@ -144,7 +144,7 @@ public class RedisCluster
     @Override
     public boolean ready(Node node) {
         return Server.on(node).stream()
-                .allMatch(server -> RedisStatus.ask(node, server.port(), GLANCE, jedis -> jedis.ping())
+                .allMatch(server -> RedisStatus.query(node, server.port(), PROBE_TIMEOUT, jedis -> jedis.ping())
                         .isPresent());
     }
 
@@ -161,7 +161,7 @@ public class RedisCluster
     /** The node with the primary of the first shard. If two nodes claim that role, the one with the later epoch. */
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return views(cluster, Shard.all(cluster.nodes()).subList(0, 1), GLANCE).stream()
+        return views(cluster, Shard.all(cluster.nodes()).subList(0, 1), PROBE_TIMEOUT).stream()
                 .filter(view -> view.leads().isPresent())
                 .max(Comparator.comparing(view -> view.leads().orElseThrow()))
                 .map(view -> view.server().node());
@@ -174,35 +174,37 @@ public class RedisCluster
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Shard> shards = Shard.all(cluster.nodes());
-        List<ClusterView> views = views(cluster, shards, patience);
+        List<ClusterView> views = views(cluster, shards, timeout);
         return ClusterView.amiss(shards, views)
                 .or(() -> views.stream()
                         .filter(view -> view.server().port() == Redis.PORT
                                 && view.leads().isEmpty())
                         .findFirst()
                         .map(view -> Resharding.halt(cluster.nodes())
-                                ? handBack(view.server(), patience)
+                                ? handBack(view.server(), timeout)
                                 : "a slot migration is still incomplete"))
                 .or(() -> Resharding.resume(cluster.nodes()));
     }
 
     /** Requests a manual failover and waits for it, because another request would restart it. */
-    private static String handBack(Server home, Duration patience) {
-        RedisStatus.ask(home.node(), home.port(), patience, jedis -> jedis.clusterFailover());
+    private static String handBack(Server home, Duration timeout) {
+        RedisStatus.query(home.node(), home.port(), timeout, jedis -> jedis.clusterFailover());
         Await.until(
                 Clock.system(),
-                patience,
-                PACE,
-                () -> ClusterView.of(home, GLANCE).flatMap(ClusterView::leads).isPresent());
+                timeout,
+                POLL,
+                () -> ClusterView.of(home, PROBE_TIMEOUT)
+                        .flatMap(ClusterView::leads)
+                        .isPresent());
         return home + " was asked to be the primary again";
     }
 
-    private static List<ClusterView> views(Cluster cluster, List<Shard> shards, Duration patience) {
+    private static List<ClusterView> views(Cluster cluster, List<Shard> shards, Duration timeout) {
         List<Server> servers =
                 shards.stream().flatMap(shard -> shard.servers().stream()).toList();
-        return cluster.map(servers, server -> ClusterView.of(server, patience)).stream()
+        return cluster.map(servers, server -> ClusterView.of(server, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -85,7 +85,7 @@ final class RedisConnection implements KeyValueTransactions.Connection {
     private int minReplicas() throws DefiniteFailure {
         try {
             return Integer.parseInt(
-                    ask(server -> server.configGet(MIN_REPLICAS)).getOrDefault(MIN_REPLICAS, "0"));
+                    call(server -> server.configGet(MIN_REPLICAS)).getOrDefault(MIN_REPLICAS, "0"));
         } catch (DefiniteFailure | RuntimeException e) {
             jedis.close();
             throw e;
@@ -97,7 +97,7 @@ final class RedisConnection implements KeyValueTransactions.Connection {
      *
      * @throws DefiniteFailure when the server refused it
      */
-    <T> T ask(Function<Jedis, T> request) throws DefiniteFailure {
+    <T> T call(Function<Jedis, T> request) throws DefiniteFailure {
         try {
             return request.apply(jedis);
         } catch (JedisDataException e) {
@@ -115,7 +115,7 @@ final class RedisConnection implements KeyValueTransactions.Connection {
      * @throws DefiniteFailure if the server refused, or is a replica while only primaries may serve reads
      */
     <T> T read(Function<AbstractTransaction, Response<T>> reading) throws DefiniteFailure {
-        return ask(server -> {
+        return call(server -> {
             AbstractTransaction transaction = server.multi();
             Response<Object> role = transaction.sendCommand(Command.ROLE, new String[0]);
             Response<T> read = reading.apply(transaction);
@@ -133,7 +133,7 @@ final class RedisConnection implements KeyValueTransactions.Connection {
 
     /** Watches these keys until the next {@link #execute} or {@link #unwatch}, and reads them; null where there is none. */
     List<@Nullable String> watch(String... keys) throws DefiniteFailure {
-        return ask(server -> {
+        return call(server -> {
             server.watch(keys);
             return server.mget(keys);
         });
@@ -158,7 +158,7 @@ final class RedisConnection implements KeyValueTransactions.Connection {
      * @throws IOException if the server executed only part of the transaction
      */
     boolean execute(Map<String, String> texts) throws DefiniteFailure, IOException {
-        List<Object> replies = ask(server -> {
+        List<Object> replies = call(server -> {
             AbstractTransaction transaction = server.multi();
             Response<Object> role = transaction.sendCommand(Command.ROLE, new String[0]);
             texts.forEach(transaction::set);

@@ -73,14 +73,14 @@ final class RedisPermissions implements Permissions {
     }
 
     private void setUser(long key, String rule) throws DefiniteFailure {
-        administrator.ask(
+        administrator.call(
                 jedis -> jedis.aclSetUser(name(key), "reset", "on", ">" + PASSWORD, "+get", "+set", "+select", rule));
     }
 
     /** A refusal here is no definite failure, because the change before it is in effect until the next restart. */
     private void save() throws IOException {
         try {
-            administrator.ask(jedis ->
+            administrator.call(jedis ->
                     jedis.configGet("aclfile").getOrDefault("aclfile", "").isEmpty()
                             ? jedis.configRewrite()
                             : jedis.aclSave());
@@ -108,13 +108,13 @@ final class RedisPermissions implements Permissions {
     }
 
     private boolean isPrimary() throws DefiniteFailure {
-        return RedisStatus.isPrimary(administrator.ask(Jedis::role));
+        return RedisStatus.isPrimary(administrator.call(Jedis::role));
     }
 
     /** A server that does not know the user answers the login with WRONGPASS, which denies access as NOPERM does. */
     private boolean isAllowed(long key, Consumer<Jedis> request) throws DefiniteFailure {
         try {
-            user(key).ask(jedis -> {
+            user(key).call(jedis -> {
                 request.accept(jedis);
                 return true;
             });

@@ -38,20 +38,20 @@ final class RedisRegisters implements Registers {
 
     @Override
     public void write(String key, long value) throws Exception {
-        connection.ask(server -> server.set(name(key), Long.toString(value)));
+        connection.call(server -> server.set(name(key), Long.toString(value)));
         connection.awaitReplicas();
     }
 
     @Override
     public void delete(String key) throws Exception {
-        connection.ask(server -> server.del(name(key)));
+        connection.call(server -> server.del(name(key)));
         connection.awaitReplicas();
     }
 
     @Override
     public boolean compareAndSet(String key, long expected, long value) throws Exception {
         Object swapped =
-                connection.ask(server -> swap(server, name(key), Long.toString(expected), Long.toString(value)));
+                connection.call(server -> swap(server, name(key), Long.toString(expected), Long.toString(value)));
         if (!Objects.equals(swapped, 1L)) {
             return false;
         }

@@ -15,7 +15,7 @@ final class RedisSets implements Sets {
 
     @Override
     public void add(long element) throws Exception {
-        connection.ask(server -> server.sadd(KEY, Long.toString(element)));
+        connection.call(server -> server.sadd(KEY, Long.toString(element)));
         connection.awaitReplicas();
     }
 

@@ -49,8 +49,8 @@ final class RedisStatus {
         }
     }
 
-    Optional<Role> role(Node node, Duration patience) {
-        return ask(node, Redis.PORT, patience, jedis -> role(node, jedis.role()));
+    Optional<Role> role(Node node, Duration timeout) {
+        return query(node, Redis.PORT, timeout, jedis -> role(node, jedis.role()));
     }
 
     /** Whether a reply to ROLE is a primary's. */
@@ -68,8 +68,8 @@ final class RedisStatus {
         return new Role(node, false, text(reply.get(1)), linked, List.of());
     }
 
-    Optional<SentinelView> sentinel(Node node, Duration patience) {
-        return ask(node, Redis.SENTINEL_PORT, patience, jedis -> view(node, jedis.sentinelMaster(RedisFiles.GROUP)));
+    Optional<SentinelView> sentinel(Node node, Duration timeout) {
+        return query(node, Redis.SENTINEL_PORT, timeout, jedis -> view(node, jedis.sentinelMaster(RedisFiles.GROUP)));
     }
 
     private static SentinelView view(Node node, Map<String, String> reply) {
@@ -85,10 +85,10 @@ final class RedisStatus {
         return reply instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : String.valueOf(reply);
     }
 
-    static <T> Optional<T> ask(Node node, int port, Duration patience, Function<Jedis, T> question) {
+    static <T> Optional<T> query(Node node, int port, Duration timeout, Function<Jedis, T> query) {
         try (Jedis jedis =
-                RedisServer.at(URI.create("redis://" + node.endpoint(port))).open(patience)) {
-            return Optional.of(question.apply(jedis));
+                RedisServer.at(URI.create("redis://" + node.endpoint(port))).open(timeout)) {
+            return Optional.of(query.apply(jedis));
         } catch (JedisException e) {
             return Optional.empty(); // no response, or an error such as LOADING
         }

@@ -21,7 +21,7 @@ final class Resharding {
 
     private static final String SCRIPT = RedisFiles.FOLDER + "/reshard.sh";
 
-    private static final int LATELY_SECONDS = 5;
+    private static final int RECENT_SECONDS = 5;
 
     private Resharding() {}
 
@@ -47,9 +47,9 @@ final class Resharding {
      */
     static Optional<String> resume(List<Node> nodes) {
         String moves = "rm -f halt; [ ! -e %s ] || find moved -newermt '%d seconds ago' | grep -q .";
-        return holds(nodes, moves.formatted(SCRIPT, LATELY_SECONDS))
+        return holds(nodes, moves.formatted(SCRIPT, RECENT_SECONDS))
                 ? Optional.empty()
-                : Optional.of("no slot has moved in the last " + LATELY_SECONDS + " s");
+                : Optional.of("no slot has moved in the last " + RECENT_SECONDS + " s");
     }
 
     private static boolean holds(List<Node> nodes, String condition) {

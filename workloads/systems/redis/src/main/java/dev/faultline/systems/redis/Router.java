@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisRedirectionException;
  * nothing. Jedis's cluster client also resends when a connection breaks, and so may write twice.
  */
 final class Router implements AutoCloseable {
-    private static final int SERVERS_ASKED_MAX = 5;
+    private static final int HOPS_MAX = 5;
 
     private final String first;
     private final boolean durable;
@@ -43,12 +43,11 @@ final class Router implements AutoCloseable {
     <T> T send(String tag, Request<T> request) throws Exception {
         String server = serverByTag.getOrDefault(tag, first);
         boolean asking = false;
-        for (int asked = 1; ; asked++) {
+        for (int hops = 1; ; hops++) {
             try {
                 return request.on(connection(server, asking));
             } catch (DefiniteFailure refusal) {
-                if (!(refusal.getCause() instanceof JedisRedirectionException redirection)
-                        || asked == SERVERS_ASKED_MAX) {
+                if (!(refusal.getCause() instanceof JedisRedirectionException redirection) || hops == HOPS_MAX) {
                     serverByTag.remove(tag);
                     throw refusal;
                 }
@@ -71,10 +70,10 @@ final class Router implements AutoCloseable {
             if (connection == null) {
                 connection = new RedisConnection(URI.create("redis://" + server), true, durable, timeout);
                 connections.put(server, connection);
-                connection.ask(Jedis::ping);
+                connection.call(Jedis::ping);
             }
             if (asking) {
-                connection.ask(Jedis::asking);
+                connection.call(Jedis::asking);
             }
             return connection;
         } catch (JedisException e) {

@@ -11,12 +11,12 @@ import java.util.Map;
 
 /** An HTTP endpoint on a node that returns JSON. */
 record JsonPage(Node node, int port, String path) {
-    JsonNode get(Duration patience) throws IOException {
-        return answer(new AdminRequest(toString(), patience));
+    JsonNode get(Duration timeout) throws IOException {
+        return answer(new AdminRequest(toString(), timeout));
     }
 
-    JsonNode post(Map<String, Object> fields, Duration patience) throws IOException {
-        AdminRequest request = new AdminRequest(toString(), patience);
+    JsonNode post(Map<String, Object> fields, Duration timeout) throws IOException {
+        AdminRequest request = new AdminRequest(toString(), timeout);
         request.header("Content-Type", "application/json");
         request.post(JSON.writeValueAsString(fields));
         return answer(request);

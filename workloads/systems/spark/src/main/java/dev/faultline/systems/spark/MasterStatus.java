@@ -14,14 +14,14 @@ import java.util.Optional;
  *     or timed out; then {@code ALIVE}
  */
 record MasterStatus(Node node, String state, int workers, int drivers) {
-    static Optional<MasterStatus> of(Node node, Duration patience) {
+    static Optional<MasterStatus> of(Node node, Duration timeout) {
         try {
-            JsonNode told = new JsonPage(node, SparkSettings.STATUS_PORT, "/json/").get(patience);
+            JsonNode json = new JsonPage(node, SparkSettings.STATUS_PORT, "/json/").get(timeout);
             return Optional.of(new MasterStatus(
                     node,
-                    told.path("status").asText(),
-                    told.path("aliveworkers").asInt(),
-                    told.path("activedrivers").size()));
+                    json.path("status").asText(),
+                    json.path("aliveworkers").asInt(),
+                    json.path("activedrivers").size()));
         } catch (IOException e) {
             return Optional.empty(); // an unreachable master has no status
         }

@@ -193,13 +193,13 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return lagging(page(cluster.nodes().get(0)), patience).or(() -> kafka.recovered(cluster, patience));
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return lagging(page(cluster.nodes().get(0)), timeout).or(() -> kafka.recovered(cluster, timeout));
     }
 
-    static Optional<String> lagging(JsonPage page, Duration patience) {
+    static Optional<String> lagging(JsonPage page, Duration timeout) {
         try {
-            Long lag = PipelineClient.shownBy(page, patience).lagMillis();
+            Long lag = PipelineClient.shownBy(page, timeout).lagMillis();
             if (lag == null) {
                 return Optional.of("the sums have not caught up since the web page started");
             }

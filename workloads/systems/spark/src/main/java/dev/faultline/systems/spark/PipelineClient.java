@@ -34,9 +34,9 @@ record PipelineClient(MessageLogs logs, JsonPage page, Duration timeout) impleme
         return shownBy(page, timeout.dividedBy(2));
     }
 
-    static Sums shownBy(JsonPage page, Duration patience) throws DefiniteFailure {
+    static Sums shownBy(JsonPage page, Duration timeout) throws DefiniteFailure {
         try {
-            JsonNode shown = page.get(patience);
+            JsonNode shown = page.get(timeout);
             return new Sums(
                     shown.required("offsets")
                             .valueStream()

@@ -36,8 +36,8 @@ public final class Spark
             "each-attempt");
 
     private static final String LOG = "/var/log/faultline/spark.log";
-    private static final Duration GLANCE = Duration.ofSeconds(1);
-    private static final Duration TO_ANSWER = Duration.ofSeconds(60);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(60);
 
     /** In a healthy cluster, a round closes 3 s after it began. */
     private static final Duration ROUND_MAX = Duration.ofSeconds(6);
@@ -112,19 +112,19 @@ public final class Spark
     /** Submits the job. Faultline does not resubmit it after a fault, because the masters must keep it running. */
     @Override
     public void onceUp(Cluster cluster, Options options) throws IOException {
-        MasterStatus master = MasterStatus.leading(masters(cluster, TO_ANSWER))
+        MasterStatus master = MasterStatus.leading(masters(cluster, REPLY_TIMEOUT))
                 .orElseThrow(() -> new IOException("no Spark master is the leader"));
         Node node = master.node();
         if (master.drivers() == 0) {
             var job = new SparkSettings(cluster.nodes()).submission(options.get(EFFECTS.name()), version(node));
-            JsonNode answer =
-                    new JsonPage(node, SparkSettings.SUBMISSION_PORT, "/v1/submissions/create").post(job, TO_ANSWER);
+            JsonNode answer = new JsonPage(node, SparkSettings.SUBMISSION_PORT, "/v1/submissions/create")
+                    .post(job, REPLY_TIMEOUT);
             if (!answer.path("success").asBoolean()) {
                 throw new IOException(
                         "Spark rejected the job: " + answer.path("message").asText());
             }
         }
-        if (sinceLastRound(node, TO_ANSWER)
+        if (sinceLastRound(node, REPLY_TIMEOUT)
                 .filter(since -> since.compareTo(ROUND_MAX) <= 0)
                 .isEmpty()) {
             throw new IOException("the job has not started working yet");
@@ -133,7 +133,7 @@ public final class Spark
 
     @Override
     public boolean ready(Node node) {
-        return MasterStatus.of(node, GLANCE).isPresent();
+        return MasterStatus.of(node, PROBE_TIMEOUT).isPresent();
     }
 
     @Override
@@ -148,11 +148,11 @@ public final class Spark
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return MasterStatus.leading(masters(cluster, GLANCE)).map(MasterStatus::node);
+        return MasterStatus.leading(masters(cluster, PROBE_TIMEOUT)).map(MasterStatus::node);
     }
 
-    private static List<MasterStatus> masters(Cluster cluster, Duration patience) {
-        return cluster.map(cluster.nodes(), node -> MasterStatus.of(node, patience)).stream()
+    private static List<MasterStatus> masters(Cluster cluster, Duration timeout) {
+        return cluster.map(cluster.nodes(), node -> MasterStatus.of(node, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -165,19 +165,19 @@ public final class Spark
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return MasterStatus.amiss(masters(cluster, patience), cluster.nodes().size())
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return MasterStatus.amiss(masters(cluster, timeout), cluster.nodes().size())
                 .or(() -> cluster.nodes().stream()
-                        .flatMap(node -> stalled(node, patience).stream())
+                        .flatMap(node -> stalled(node, timeout).stream())
                         .findFirst());
     }
 
     /**
      * A job without a first round does not count as stalled, because it is submitted only once the cluster is healthy.
      */
-    private static Optional<String> stalled(Node node, Duration patience) {
+    private static Optional<String> stalled(Node node, Duration timeout) {
         try {
-            return sinceLastRound(node, patience)
+            return sinceLastRound(node, timeout)
                     .filter(since -> since.compareTo(ROUND_MAX) > 0)
                     .map(since -> "the job is behind with its tasks");
         } catch (IOException e) {
@@ -185,8 +185,8 @@ public final class Spark
         }
     }
 
-    private static Optional<Duration> sinceLastRound(Node node, Duration patience) throws IOException {
-        try (TaskStore store = new TaskStore(node, patience)) {
+    private static Optional<Duration> sinceLastRound(Node node, Duration timeout) throws IOException {
+        try (TaskStore store = new TaskStore(node, timeout)) {
             return store.sinceLastRound();
         } catch (KeeperException e) {
             throw new IOException("ZooKeeper on " + node + " does not serve: " + e.code(), e);

@@ -127,12 +127,12 @@ public final class Galera extends SqlCluster implements HasClock {
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Node> nodes = cluster.nodes();
         return cluster
                 .map(
                         nodes,
-                        node -> WsrepStatus.of(node, patience)
+                        node -> WsrepStatus.of(node, timeout)
                                 .amiss(nodes.size())
                                 .map(why -> node + " " + why))
                 .stream()

@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 record WsrepStatus(Map<String, String> variables) {
 
-    static WsrepStatus of(Node node, Duration patience) {
-        String limits = "&connectTimeout=" + patience.toMillis() + "&socketTimeout=" + patience.toMillis();
+    static WsrepStatus of(Node node, Duration timeout) {
+        String limits = "&connectTimeout=" + timeout.toMillis() + "&socketTimeout=" + timeout.toMillis();
         try (Connection connection = DriverManager.getConnection(MariaDbServer.url(node) + limits);
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'wsrep%'")) {

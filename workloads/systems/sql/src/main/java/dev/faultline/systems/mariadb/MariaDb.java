@@ -101,8 +101,8 @@ public final class MariaDb extends PrimaryAndReplicas {
     }
 
     @Override
-    protected Optional<Member> member(Node node, Duration patience) {
-        return ask(node, "/", patience).map(view -> FailoverAgent.member(node, view));
+    protected Optional<Member> member(Node node, Duration timeout) {
+        return ask(node, "/", timeout).map(view -> FailoverAgent.member(node, view));
     }
 
     @Override

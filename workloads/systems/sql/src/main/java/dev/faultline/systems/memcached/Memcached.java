@@ -31,7 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pausable, HasClock, Caches.Offered {
     static final int PORT = 11211;
     private static final String LOG = "/var/log/faultline/memcached.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     /** Prints the version first, because a healthy server logs nothing and an empty log counts as lost. */
     private static final String START =
@@ -110,7 +110,7 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     @Override
     public boolean ready(Node node) {
         try {
-            new MetaConnection(node, GLANCE).close();
+            new MetaConnection(node, PROBE_TIMEOUT).close();
             return true;
         } catch (IOException e) {
             return false;
@@ -128,10 +128,10 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         Node first = cluster.nodes().get(0);
         return database.ready(first)
-                ? SystemUnderTest.super.recovered(cluster, patience)
+                ? SystemUnderTest.super.recovered(cluster, timeout)
                 : Optional.of("the database on " + first + " does not answer");
     }
 

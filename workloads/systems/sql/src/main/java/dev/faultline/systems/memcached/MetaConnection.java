@@ -45,7 +45,7 @@ final class MetaConnection implements AutoCloseable {
             socket.setSoTimeout(millis);
             socket.setTcpNoDelay(true);
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-            ask("mn", "MN");
+            call("mn", "MN");
         } catch (IOException e) {
             close();
             throw e;
@@ -61,7 +61,7 @@ final class MetaConnection implements AutoCloseable {
      *     compare-and-swap token is its lease
      */
     Item get(String key, boolean lease) throws IOException {
-        List<String> reply = ask("mg " + key + " v" + (lease ? " c N" + LEASE_SECONDS : ""), "VA", "EN");
+        List<String> reply = call("mg " + key + " v" + (lease ? " c N" + LEASE_SECONDS : ""), "VA", "EN");
         if (reply.get(0).equals("EN")) {
             return new Item("", null);
         }
@@ -72,14 +72,14 @@ final class MetaConnection implements AutoCloseable {
     /** Stores the value, unless there is a lease and its item has been deleted (NF) or replaced (EX). */
     void set(String key, String text, long ttlSeconds, @Nullable String lease) throws IOException {
         String flags = " T" + ttlSeconds + (lease == null ? "" : " C" + lease);
-        ask("ms " + key + " " + text.length() + flags + "\r\n" + text, "HD", "NF", "EX");
+        call("ms " + key + " " + text.length() + flags + "\r\n" + text, "HD", "NF", "EX");
     }
 
     void delete(String key) throws IOException {
-        ask("md " + key, "HD", "NF");
+        call("md " + key, "HD", "NF");
     }
 
-    private List<String> ask(String request, String... expected) throws IOException {
+    private List<String> call(String request, String... expected) throws IOException {
         socket.getOutputStream().write((request + "\r\n").getBytes(UTF_8));
         String reply = line();
         List<String> words = List.of(reply.split(" ", -1));

@@ -90,9 +90,9 @@ public final class Patroni extends PrimaryAndReplicas {
     @Override
     public String version(Node node) {
         return ask(node, "/patroni", Duration.ofSeconds(10))
-                .map(told -> {
-                    int server = told.path("server_version").asInt();
-                    return told.at("/patroni/version").asText() + " with PostgreSQL " + server / 10_000 + "."
+                .map(json -> {
+                    int server = json.path("server_version").asInt();
+                    return json.at("/patroni/version").asText() + " with PostgreSQL " + server / 10_000 + "."
                             + server % 10_000;
                 })
                 .orElseGet(() -> super.version(node));
@@ -122,40 +122,40 @@ public final class Patroni extends PrimaryAndReplicas {
     }
 
     @Override
-    protected Optional<Member> member(Node node, Duration patience) {
-        return ask(node, "/patroni", patience).flatMap(told -> member(node, told));
+    protected Optional<Member> member(Node node, Duration timeout) {
+        return ask(node, "/patroni", timeout).flatMap(json -> member(node, json));
     }
 
     /** Before version 4 the primary is called master. */
-    static Optional<Member> member(Node node, JsonNode told) {
-        if (!told.path("state").asText().equals("running")) {
+    static Optional<Member> member(Node node, JsonNode json) {
+        if (!json.path("state").asText().equals("running")) {
             return Optional.empty();
         }
-        boolean primary = Set.of("primary", "master").contains(told.path("role").asText());
+        boolean primary = Set.of("primary", "master").contains(json.path("role").asText());
         return Optional.of(new Member(
                 node,
                 primary,
-                told.path("timeline").asLong(),
-                told.path("xlog")
+                json.path("timeline").asLong(),
+                json.path("xlog")
                         .path(primary ? "location" : "replayed_location")
                         .asLong(),
-                !told.path("cluster_unlocked").asBoolean() && (!primary || told.has("replication"))));
+                !json.path("cluster_unlocked").asBoolean() && (!primary || json.has("replication"))));
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        return super.recovered(cluster, patience)
-                .or(() -> mayPromote(cluster.nodes().get(0), patience)
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        return super.recovered(cluster, timeout)
+                .or(() -> mayPromote(cluster.nodes().get(0), timeout)
                         ? Optional.empty()
                         : Optional.of("no standby is synchronous"));
     }
 
-    private static boolean mayPromote(Node asked, Duration patience) {
-        return ask(asked, "/config", patience)
-                        .filter(told -> !told.path("synchronous_mode").asBoolean())
+    private static boolean mayPromote(Node node, Duration timeout) {
+        return ask(node, "/config", timeout)
+                        .filter(json -> !json.path("synchronous_mode").asBoolean())
                         .isPresent()
-                || ask(asked, "/cluster", patience)
-                        .filter(told -> told.findValuesAsText("role").contains("sync_standby"))
+                || ask(node, "/cluster", timeout)
+                        .filter(json -> json.findValuesAsText("role").contains("sync_standby"))
                         .isPresent();
     }
 

@@ -43,7 +43,7 @@ public final class Postgres
                 Transactions.Offered {
     static final int PORT = 5432;
     private static final String LOG = "/var/log/faultline/postgres.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     private static final Releases RELEASES = new Releases("postgres", "10.0", "debian");
 
@@ -113,7 +113,7 @@ public final class Postgres
 
     @Override
     public boolean ready(Node node) {
-        return amiss(node, GLANCE).isEmpty();
+        return problem(node, PROBE_TIMEOUT).isEmpty();
     }
 
     /** The postmaster. Session processes are younger, and change their names shortly after they start. */
@@ -134,14 +134,14 @@ public final class Postgres
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return cluster.nodes().stream()
-                .flatMap(node -> amiss(node, patience).map(why -> node + ": " + why).stream())
+                .flatMap(node -> problem(node, timeout).map(why -> node + ": " + why).stream())
                 .findFirst();
     }
 
-    private Optional<String> amiss(Node node, Duration patience) {
-        try (Transactions transactions = clients.transactions(node, PROBE, patience)) {
+    private Optional<String> problem(Node node, Duration timeout) {
+        try (Transactions transactions = clients.transactions(node, PROBE, timeout)) {
             transactions.transact(transaction -> transaction.read(List.of(0L)));
             return Optional.empty();
         } catch (SQLException e) {

@@ -31,16 +31,16 @@ public abstract class PrimaryAndReplicas extends SqlCluster implements HasLeader
     protected PrimaryAndReplicas() {}
 
     /** Empty when the agent does not answer, or its server does not run. */
-    protected abstract Optional<Member> member(Node node, Duration patience);
+    protected abstract Optional<Member> member(Node node, Duration timeout);
 
     protected static boolean replicasAnswer(Options options) {
         return options.get(READS.name()).equals("any");
     }
 
     /** The JSON response of the node's agent, whatever its HTTP status is. */
-    protected static Optional<JsonNode> ask(Node node, String path, Duration patience) {
+    protected static Optional<JsonNode> ask(Node node, String path, Duration timeout) {
         try {
-            return Optional.of(new AdminRequest("http://" + node.endpoint(AGENT_PORT) + path, patience).json())
+            return Optional.of(new AdminRequest("http://" + node.endpoint(AGENT_PORT) + path, timeout).json())
                     .filter(JsonNode::isObject);
         } catch (IOException e) {
             return Optional.empty();
@@ -73,8 +73,8 @@ public abstract class PrimaryAndReplicas extends SqlCluster implements HasLeader
         return leading(cluster, GLANCE).map(Member::node);
     }
 
-    private Optional<Member> leading(Cluster cluster, Duration patience) {
-        return Member.leading(cluster.map(cluster.nodes(), node -> member(node, patience)).stream()
+    private Optional<Member> leading(Cluster cluster, Duration timeout) {
+        return Member.leading(cluster.map(cluster.nodes(), node -> member(node, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList());
     }
@@ -97,13 +97,13 @@ public abstract class PrimaryAndReplicas extends SqlCluster implements HasLeader
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        Optional<Member> primary = leading(cluster, patience);
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        Optional<Member> primary = leading(cluster, timeout);
         if (primary.isEmpty()) {
             return Optional.of("no node is primary");
         }
         return cluster.nodes().stream()
-                .map(node -> member(node, patience)
+                .map(node -> member(node, timeout)
                         .map(member -> member.amiss(primary.get()))
                         .orElse(Optional.of(node + " does not answer")))
                 .flatMap(Optional::stream)

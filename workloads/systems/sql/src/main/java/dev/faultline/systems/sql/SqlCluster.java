@@ -37,7 +37,7 @@ public abstract class SqlCluster
     /** The timeout of a periodic probe. */
     protected static final Duration GLANCE = Duration.ofMillis(900);
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final String PID = "/run/faultline/database.pid";
 
     protected SqlCluster() {}
@@ -98,7 +98,7 @@ public abstract class SqlCluster
     @Override
     public void onceUp(Cluster cluster, Options options) throws SQLException {
         for (Node node : cluster.nodes()) {
-            sets(node, options, TO_CONNECT).close();
+            sets(node, options, CONNECT_TIMEOUT).close();
         }
     }
 

@@ -59,7 +59,7 @@ final class CuratorElections implements LeaderElections {
         sessions.endLease();
         CuratorSession session = sessions.leased(length);
         CuratorFramework curator = session.curator();
-        Watcher watcher = event -> tell(event, listener);
+        Watcher watcher = event -> dispatch(event, listener);
         curator.watchers()
                 .add()
                 .withMode(AddWatchMode.PERSISTENT_RECURSIVE)
@@ -74,7 +74,7 @@ final class CuratorElections implements LeaderElections {
         return number;
     }
 
-    private static void tell(WatchedEvent event, Listener listener) {
+    private static void dispatch(WatchedEvent event, Listener listener) {
         if (event.getType() == EventType.NodeDeleted && event.getPath().contains(CANDIDATE)) {
             listener.gone(sequence(event.getPath()));
         } else if (event.getType() == EventType.NodeCreated && event.getPath().startsWith(LEADER)) {

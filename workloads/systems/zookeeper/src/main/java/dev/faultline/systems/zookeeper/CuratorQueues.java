@@ -30,28 +30,28 @@ final class CuratorQueues implements Queues {
 
     @Override
     public void enqueue(String queue, long value) throws Exception {
-        String path = asking(() -> reach(queue));
+        String path = call(() -> reach(queue));
         new SimpleDistributedQueue(session.curator(), path)
                 .offer(Long.toString(value).getBytes(UTF_8));
     }
 
     @Override
     public @Nullable Long dequeue(String queue) throws Exception {
-        String path = asking(() -> reach(queue));
+        String path = call(() -> reach(queue));
         SimpleDistributedQueue recipe = new SimpleDistributedQueue(session.curator(), path);
         if (reads == Reads.SYNC) {
             // Returns at once, but a server answers the requests of a session in order.
             session.curator().sync().forPath(path);
         }
         byte[] head = recipe.poll();
-        while (head == null && reads == Reads.QUORUM && !asking(() -> isEmpty(path))) {
+        while (head == null && reads == Reads.QUORUM && !call(() -> isEmpty(path))) {
             head = recipe.poll();
         }
         return head == null ? null : Long.valueOf(new String(head, UTF_8));
     }
 
     /** A step that neither adds nor takes an element. Its failure is definite: a dequeue of unknown outcome would excuse a loss. */
-    private static <T> T asking(Callable<T> step) throws Exception {
+    private static <T> T call(Callable<T> step) throws Exception {
         try {
             return step.call();
         } catch (KeeperException e) {

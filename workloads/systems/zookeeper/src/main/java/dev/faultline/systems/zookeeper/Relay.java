@@ -47,7 +47,7 @@ final class Relay implements AutoCloseable {
     private final InetSocketAddress server;
     private final boolean answersPings;
     private final Duration timeout;
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private volatile String lastFailure = "";
 
     Relay(ZooKeeperEndpoint target, boolean answersPings, Duration timeout) throws IOException {
@@ -57,10 +57,10 @@ final class Relay implements AutoCloseable {
         this.target = target;
         this.answersPings = answersPings;
         this.timeout = timeout;
-        this.door = new ServerSocket(0, 0, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+        this.listener = new ServerSocket(0, 0, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         inBackground(() -> {
-            while (!door.isClosed()) {
-                Socket driver = door.accept();
+            while (!listener.isClosed()) {
+                Socket driver = listener.accept();
                 inBackground(() -> passRequests(driver));
             }
         });
@@ -68,7 +68,7 @@ final class Relay implements AutoCloseable {
 
     /** The address to which the driver connects. */
     String endpoint() {
-        return door.getInetAddress().getHostAddress() + ":" + door.getLocalPort();
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     /** Why the last connection to the server failed, after a colon; empty if none has failed. */
@@ -194,9 +194,9 @@ final class Relay implements AutoCloseable {
     @Override
     public void close() {
         try {
-            door.close();
+            listener.close();
         } catch (IOException e) {
-            LOG.warn("{} did not close", door, e);
+            LOG.warn("{} did not close", listener, e);
         }
     }
 }

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 record ServerStatus(Node node, String version, String mode, long epoch) {
 
     /** Empty if the server does not respond, or is not serving because it belongs to no quorum. */
-    static Optional<ServerStatus> of(Node node, Duration patience) {
+    static Optional<ServerStatus> of(Node node, Duration timeout) {
         try (Socket socket = new Socket()) {
-            int millis = (int) patience.toMillis();
+            int millis = (int) timeout.toMillis();
             socket.connect(node.fromHere(Ensemble.CLIENT_PORT), millis);
             socket.setSoTimeout(millis);
             socket.getOutputStream().write("srvr\n".getBytes(US_ASCII));

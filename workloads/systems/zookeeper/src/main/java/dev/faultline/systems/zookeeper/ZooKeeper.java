@@ -59,7 +59,7 @@ public final class ZooKeeper
             "/usr/share/java/log4j-1.2.jar");
 
     private static final String LOG = "/var/log/faultline/zookeeper.log";
-    private static final Duration GLANCE = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     private final AtomicLong marks = new AtomicLong();
     private final ZooKeeperClients clients = new ZooKeeperClients(node -> node.endpoint(Ensemble.CLIENT_PORT));
@@ -108,7 +108,7 @@ public final class ZooKeeper
 
     @Override
     public String version(Node node) {
-        return ServerStatus.of(node, GLANCE).map(ServerStatus::version).orElse("");
+        return ServerStatus.of(node, PROBE_TIMEOUT).map(ServerStatus::version).orElse("");
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class ZooKeeper
 
     @Override
     public boolean ready(Node node) {
-        return ServerStatus.of(node, GLANCE).isPresent();
+        return ServerStatus.of(node, PROBE_TIMEOUT).isPresent();
     }
 
     @Override
@@ -144,14 +144,14 @@ public final class ZooKeeper
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return statuses(cluster, GLANCE)
+        return statuses(cluster, PROBE_TIMEOUT)
                 .filter(ServerStatus::leads)
                 .max(Comparator.comparingLong(ServerStatus::epoch))
                 .map(ServerStatus::node);
     }
 
-    private static Stream<ServerStatus> statuses(Cluster cluster, Duration patience) {
-        return AllAtOnce.map(cluster.nodes(), node -> ServerStatus.of(node, patience)).stream()
+    private static Stream<ServerStatus> statuses(Cluster cluster, Duration timeout) {
+        return AllAtOnce.map(cluster.nodes(), node -> ServerStatus.of(node, timeout)).stream()
                 .flatMap(Optional::stream);
     }
 
@@ -162,21 +162,21 @@ public final class ZooKeeper
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        List<ServerStatus> statuses = statuses(cluster, patience).toList();
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        List<ServerStatus> statuses = statuses(cluster, timeout).toList();
         long leaders = statuses.stream().filter(ServerStatus::leads).count();
         if (statuses.size() < cluster.nodes().size() || leaders != 1) {
             return Optional.of("the nodes do not all follow one leader: " + statuses);
         }
         long mark = marks.incrementAndGet();
         Node writer = cluster.nodes().get((int) (mark % cluster.nodes().size()));
-        try (Registers registers = connect(writer, patience)) {
+        try (Registers registers = connect(writer, timeout)) {
             registers.write("recovered", mark);
         } catch (Exception e) {
             return Optional.of("no write through " + writer + ": " + e.getMessage());
         }
         List<String> behind =
-                AllAtOnce.map(cluster.nodes(), node -> reads(node, mark, patience) ? "" : node.name()).stream()
+                AllAtOnce.map(cluster.nodes(), node -> reads(node, mark, timeout) ? "" : node.name()).stream()
                         .filter(name -> !name.isEmpty())
                         .toList();
         return behind.isEmpty()
@@ -184,8 +184,8 @@ public final class ZooKeeper
                 : Optional.of("the latest write cannot be read from " + String.join(" ", behind));
     }
 
-    private static boolean reads(Node node, long mark, Duration patience) {
-        try (Registers registers = connect(node, patience)) {
+    private static boolean reads(Node node, long mark, Duration timeout) {
+        try (Registers registers = connect(node, timeout)) {
             Long seen = registers.read("recovered");
             return seen != null && seen >= mark;
         } catch (Exception e) {

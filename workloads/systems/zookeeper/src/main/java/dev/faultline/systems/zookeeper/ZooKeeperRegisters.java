@@ -59,7 +59,7 @@ final class ZooKeeperRegisters implements Registers {
     public void write(String key, long value) throws Exception {
         String path = path(key);
         boolean done = session.await(session.set(path, Long.toString(value), ZooKeeperSession.ANY_VERSION)
-                .thenCompose(there -> there ? answer(true) : session.create(path, Long.toString(value))));
+                .thenCompose(exists -> exists ? answer(true) : session.create(path, Long.toString(value))));
         if (!done) {
             throw new DefiniteFailure("another one made it meanwhile");
         }

@@ -56,14 +56,14 @@ final class ZooKeeperTransactions extends KeyValueTransactions<ZooKeeperSession>
         @Override
         public Map<String, Held> read(Collection<String> records) throws Exception {
             session.await(reads.prepare(session));
-            return look(records);
+            return fetch(records);
         }
 
-        private Map<String, Held> look(Collection<String> records) throws Exception {
-            Map<String, CompletableFuture<Optional<Content>>> asked = new LinkedHashMap<>();
-            records.forEach(record -> asked.put(record, session.get(path(record))));
+        private Map<String, Held> fetch(Collection<String> records) throws Exception {
+            Map<String, CompletableFuture<Optional<Content>>> pending = new LinkedHashMap<>();
+            records.forEach(record -> pending.put(record, session.get(path(record))));
             Map<String, Held> held = new HashMap<>();
-            for (Map.Entry<String, CompletableFuture<Optional<Content>>> each : asked.entrySet()) {
+            for (Map.Entry<String, CompletableFuture<Optional<Content>>> each : pending.entrySet()) {
                 held.put(
                         each.getKey(),
                         session.await(each.getValue())
@@ -79,7 +79,7 @@ final class ZooKeeperTransactions extends KeyValueTransactions<ZooKeeperSession>
             // Creating and updating are different operations, so the commit must know whether each znode exists.
             Set<String> unseen = new HashSet<>(changes.keySet());
             unseen.removeAll(seen.keySet());
-            readFirst(() -> look(unseen));
+            readFirst(() -> fetch(unseen));
             Set<String> records = new TreeSet<>(unchanged.keySet());
             records.addAll(changes.keySet());
             return session.await(session.doAll(records.stream()

@@ -27,9 +27,9 @@ import java.util.regex.Pattern;
 /** etcd's maintenance actions, through its JSON gateway. Each one measures its own effect and writes no key. */
 public final class EtcdActions {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration TO_REPORT = Duration.ofMillis(700);
-    private static final Duration TO_TAKE_OVER = Duration.ofSeconds(2);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration STATUS_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration FAILOVER_TIME = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final Pattern DEFRAGMENTATIONS =
             Pattern.compile("^etcd_disk_backend_defrag_duration_seconds_count (\\d+)$", Pattern.MULTILINE);
 
@@ -73,7 +73,7 @@ public final class EtcdActions {
         try {
             call(node, "/v3/kv/range", read(revision - 1), timeout);
         } catch (Refused e) {
-            if (e.says("has been compacted")) {
+            if (e.hasError("has been compacted")) {
                 return "compacted at revision " + revision + ", and revision " + (revision - 1) + " cannot be read";
             }
             throw e;
@@ -130,8 +130,8 @@ public final class EtcdActions {
         long term = leader.getValue().term();
         if (!Await.until(
                 Clock.system(),
-                TO_TAKE_OVER,
-                PACE,
+                FAILOVER_TIME,
+                POLL,
                 () -> status(next)
                         .filter(now -> now.leads() && now.term() > term)
                         .isPresent())) {
@@ -142,7 +142,7 @@ public final class EtcdActions {
 
     private Optional<Status> status(Node node) {
         try {
-            JsonNode reply = call(node, "/v3/maintenance/status", "{}", TO_REPORT);
+            JsonNode reply = call(node, "/v3/maintenance/status", "{}", STATUS_TIMEOUT);
             String id = reply.path("header").path("member_id").asText("0");
             return Optional.of(new Status(
                     id,

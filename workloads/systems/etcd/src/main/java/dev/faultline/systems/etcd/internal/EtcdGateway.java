@@ -44,7 +44,7 @@ public final class EtcdGateway {
             try {
                 return send(member, path, Optional.of(known), body, timeout);
             } catch (Refused e) {
-                if (TOKEN_ERRORS.stream().noneMatch(e::says)) {
+                if (TOKEN_ERRORS.stream().noneMatch(e::hasError)) {
                     throw e;
                 }
                 member.tokens().remove(user, known);
@@ -62,7 +62,7 @@ public final class EtcdGateway {
         try (InputStream reply = send(member, "/v3/auth/authenticate", Optional.empty(), body, timeout)) {
             return Optional.of(JSON.readTree(reply).path("token").asText());
         } catch (Refused e) {
-            if (e.says(NOT_ENABLED)) {
+            if (e.hasError(NOT_ENABLED)) {
                 return Optional.empty();
             }
             throw e;
@@ -96,7 +96,7 @@ public final class EtcdGateway {
             super(message);
         }
 
-        boolean says(String error) {
+        boolean hasError(String error) {
             return String.valueOf(getMessage()).contains(error);
         }
     }

@@ -149,8 +149,8 @@ public final class MySql extends PrimaryAndReplicas {
     }
 
     @Override
-    protected Optional<Member> member(Node node, Duration patience) {
-        return ask(node, "/", patience).map(view -> FailoverAgent.member(node, view));
+    protected Optional<Member> member(Node node, Duration timeout) {
+        return ask(node, "/", timeout).map(view -> FailoverAgent.member(node, view));
     }
 
     /** A group does not number its primaries, and its agents report the epoch 0. */

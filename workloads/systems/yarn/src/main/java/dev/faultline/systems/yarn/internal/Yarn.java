@@ -41,7 +41,7 @@ public final class Yarn implements SystemUnderTest, Killable, Pausable, HasLeade
     private static final String PROGRAM = "java @/opt/yarn/java.options dev.faultline.images.yarn.Servers";
     private static final String LOG = "/var/log/faultline/yarn.log";
     private static final String ACTIVE = "ACTIVE";
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** An older application has been held up by a fault, or is stuck. */
     private static final Duration AGE_MAX = Duration.ofSeconds(15);
@@ -133,20 +133,20 @@ public final class Yarn implements SystemUnderTest, Killable, Pausable, HasLeade
 
     @Override
     public boolean ready(Node node) {
-        return role(node, GLANCE).isPresent();
+        return role(node, PROBE_TIMEOUT).isPresent();
     }
 
     /** The state of the node's resource manager, or NONE. It is empty while the node starts or does not answer. */
-    private static Optional<String> role(Node node, Duration patience) {
+    private static Optional<String> role(Node node, Duration timeout) {
         try {
-            return Optional.of(GatewayClient.get(node, "/role", patience)).filter(role -> !role.equals("INITIALIZING"));
+            return Optional.of(GatewayClient.get(node, "/role", timeout)).filter(role -> !role.equals("INITIALIZING"));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private static List<String> roles(Cluster cluster, Duration patience) {
-        return cluster.map(cluster.nodes(), node -> role(node, patience).orElse("UNKNOWN"));
+    private static List<String> roles(Cluster cluster, Duration timeout) {
+        return cluster.map(cluster.nodes(), node -> role(node, timeout).orElse("UNKNOWN"));
     }
 
     @Override
@@ -157,7 +157,7 @@ public final class Yarn implements SystemUnderTest, Killable, Pausable, HasLeade
     /** Empty while both resource managers claim to be active. */
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        List<String> roles = roles(cluster, GLANCE);
+        List<String> roles = roles(cluster, PROBE_TIMEOUT);
         return Collections.frequency(roles, ACTIVE) == 1
                 ? Optional.of(cluster.nodes().get(roles.indexOf(ACTIVE)))
                 : Optional.empty();
@@ -165,12 +165,12 @@ public final class Yarn implements SystemUnderTest, Killable, Pausable, HasLeade
 
     @Override
     public Duration leaderApart() {
-        return GLANCE.dividedBy(2);
+        return PROBE_TIMEOUT.dividedBy(2);
     }
 
     @Override
     public Duration healthApart() {
-        return GLANCE;
+        return PROBE_TIMEOUT;
     }
 
     @Override
@@ -180,19 +180,19 @@ public final class Yarn implements SystemUnderTest, Killable, Pausable, HasLeade
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
-        List<String> roles = roles(cluster, patience);
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
+        List<String> roles = roles(cluster, timeout);
         if (!roles.containsAll(List.of(ACTIVE, "STANDBY"))) {
             return Optional.of("the resource managers are " + String.join(" and ", roles.subList(0, 2)));
         }
-        return cluster.map(cluster.nodes(), node -> problem(node, roles.size(), patience)).stream()
+        return cluster.map(cluster.nodes(), node -> problem(node, roles.size(), timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> problem(Node node, int nodes, Duration patience) {
+    private static Optional<String> problem(Node node, int nodes, Duration timeout) {
         try {
-            JsonNode health = JSON.readTree(GatewayClient.get(node, "/health", patience));
+            JsonNode health = JSON.readTree(GatewayClient.get(node, "/health", timeout));
             int registered = health.path("nodeManagers").asInt();
             if (registered != nodes) {
                 return Optional.of(registered + " of " + nodes + " node managers are registered");
