@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.history.Replacements;
+import dev.faultline.checkers.internal.OperationCopies;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
@@ -54,18 +55,7 @@ record CounterUpdates(History history, KeyBy keys) {
         Object change =
                 call.function().equals("decrement") && amount instanceof Long number ? (Object) (-number) : amount;
         Object value = keys.equals(KeyBy.VALUE_TUPLE) ? Arrays.asList(key(call), change) : change;
-        return new Operation(
-                call.process(),
-                "add",
-                value,
-                value,
-                call.outcome(),
-                call.invokedRank(),
-                call.completedRank(),
-                call.invokedAt(),
-                call.completedAt(),
-                call.node(),
-                call.error());
+        return OperationCopies.as(call, "add").with(value, value);
     }
 
     /** Describes two increments of a counter that only grows which returned the same number. */

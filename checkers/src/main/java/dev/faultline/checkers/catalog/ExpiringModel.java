@@ -1,6 +1,7 @@
 package dev.faultline.checkers.catalog;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.OperationCopies;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.Step;
 import java.util.HashSet;
@@ -34,29 +35,14 @@ record ExpiringModel<S extends Model<S>>(Set<State<S>> states, S absent) impleme
 
     /** Renames the operation's function to show that it carried a TTL or lease. */
     static Operation marked(Operation operation) {
-        return named(operation, operation.function() + MARK);
+        return OperationCopies.as(operation, operation.function() + MARK);
     }
 
     private static Operation plain(Operation operation) {
         String function = operation.function();
         return function.endsWith(MARK)
-                ? named(operation, function.substring(0, function.length() - MARK.length()))
+                ? OperationCopies.as(operation, function.substring(0, function.length() - MARK.length()))
                 : operation;
-    }
-
-    private static Operation named(Operation call, String function) {
-        return new Operation(
-                call.process(),
-                function,
-                call.argument(),
-                call.result(),
-                call.outcome(),
-                call.invokedRank(),
-                call.completedRank(),
-                call.invokedAt(),
-                call.completedAt(),
-                call.node(),
-                call.error());
     }
 
     @Override

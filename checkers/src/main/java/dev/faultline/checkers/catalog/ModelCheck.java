@@ -6,12 +6,13 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.history.Replacements;
 import dev.faultline.checkers.internal.EmptyReads;
+import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.OperationCopies;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.Models;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.List;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Instances are immutable and can check any number of histories. Error messages name options as the command does,
  * such as {@code --key-by} for {@link Builder#keyBy}.
  */
-public final class ModelCheck implements Checker {
+public final class ModelCheck implements FindingChecker {
     /** The model of transactions that append to lists and read them. */
     public static final String LIST_APPEND = "list-append";
 
@@ -92,11 +93,6 @@ public final class ModelCheck implements Checker {
         return model == null ? "detected-model" : model;
     }
 
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
     /** Checks within {@link Budget#DEFAULT}. The detail {@link Finding#REMARK} says what a VALID does not cover. */
     @Override
     public Finding find(History history) {
@@ -136,18 +132,7 @@ public final class ModelCheck implements Checker {
             return history;
         }
         List<Operation> renamed = history.operations().stream()
-                .map(call -> new Operation(
-                        call.process(),
-                        call.function().toLowerCase(Locale.ROOT),
-                        call.argument(),
-                        call.result(),
-                        call.outcome(),
-                        call.invokedRank(),
-                        call.completedRank(),
-                        call.invokedAt(),
-                        call.completedAt(),
-                        call.node(),
-                        call.error()))
+                .map(call -> OperationCopies.as(call, call.function().toLowerCase(Locale.ROOT)))
                 .toList();
         return Replacements.in(history, renamed);
     }

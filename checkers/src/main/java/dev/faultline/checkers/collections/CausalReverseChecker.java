@@ -1,11 +1,10 @@
 package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.internal.DescribedWitness;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -27,7 +26,7 @@ import java.util.Map;
  * <p>The verdict is UNKNOWN if no write was acknowledged before another began, or no read succeeded. Apart from
  * sorting, the time is linear in the size of the reads.
  */
-public final class CausalReverseChecker implements Checker {
+public final class CausalReverseChecker implements FindingChecker {
 
     @Override
     public String name() {
@@ -40,20 +39,13 @@ public final class CausalReverseChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Operations operations = history.columns();
             return decide(
                     operations,
                     isOfKeys(operations) ? Reverses.ofKeys(SingleWrites.of(history)) : Reverses.ofElements(operations));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     /** Whether the first operation with a value is a transaction, {@code [[f k v] ...]}. */

@@ -5,7 +5,7 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.internal.DescribedWitness;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This is weaker than linearizability: a read may miss an unacknowledged update that an earlier read saw. Reads of
  * nil are ignored. The time is linear.
  */
-public final class CounterBoundsChecker implements Checker {
+public final class CounterBoundsChecker implements FindingChecker {
     private static final int SHOWN_MAX = 20;
     private static final int CITED_MAX = 5;
 
@@ -68,11 +68,6 @@ public final class CounterBoundsChecker implements Checker {
     @Override
     public String claim() {
         return (finalOnly ? "every final read" : "every read") + " was within the counter's lower and upper bounds";
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.faultline.checkers.collections;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
@@ -80,8 +81,7 @@ final class Forks {
         partialReads += count > 0 && count < size ? 1 : 0;
         int[] line = lines.get(keys);
         if (line == null) {
-            line = new int[size + 1];
-            Arrays.fill(line, NONE);
+            line = FilledArrays.ints(size + 1, NONE);
             lines.put(keys, line);
         } else {
             comparable |= size > 1;

@@ -1,10 +1,9 @@
 package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.DescribedWitness;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * <p>The time is linear in the size of the reads if reads of different key sets share few keys; otherwise it also grows
  * with the number of shared pairs. The verdict is UNKNOWN if no two reads have two keys in common.
  */
-public final class LongForkChecker implements Checker {
+public final class LongForkChecker implements FindingChecker {
 
     @Override
     public String name() {
@@ -36,17 +35,8 @@ public final class LongForkChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return decide(SingleWrites.of(history));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> decide(SingleWrites.of(history)));
     }
 
     private Finding decide(SingleWrites writes) {

@@ -6,7 +6,8 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.internal.DescribedWitness;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FilledArrays;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * value than it read before. With {@link #acrossProcesses}, no read may return less than any read that completed before
  * it began. Other operations and reads of nil are ignored. Apart from sorting, the time is linear.
  */
-public final class MonotonicChecker implements Checker {
+public final class MonotonicChecker implements FindingChecker {
     private static final int NONE = -1;
     private static final int SHOWN_MAX = 3;
 
@@ -58,17 +59,8 @@ public final class MonotonicChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return new Reads(history.columns(), everywhere).finding(name());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> new Reads(history.columns(), everywhere).finding(name()));
     }
 
     private static final class Reads {
@@ -124,8 +116,8 @@ public final class MonotonicChecker implements Checker {
         }
 
         private void compareByProcess() {
-            int[] max = new int[Arrays.stream(operations.processes()).max().orElse(NONE) + 1];
-            Arrays.fill(max, NONE);
+            int[] max = FilledArrays.ints(
+                    Arrays.stream(operations.processes()).max().orElse(NONE) + 1, NONE);
             for (int read : reads) {
                 int process = operations.processes()[read];
                 compare(read, max[process]);

@@ -1,6 +1,7 @@
 package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.Arrays;
 
 /**
@@ -27,13 +28,11 @@ record Overtaking(int count, int late, int early) {
         for (int value : valueOf) {
             times[value]++;
         }
-        int[] deliveryOf = new int[operations.size()];
-        Arrays.fill(deliveryOf, NONE);
+        int[] deliveryOf = FilledArrays.ints(operations.size(), NONE);
         for (int i = 0; i < enqueues.length; i++) {
             deliveryOf[enqueues[i]] = times[valueOf[i]] == 1 ? matched[i] : NONE;
         }
-        int[] lastOfDrain = new int[operations.size()];
-        Arrays.fill(lastOfDrain, NONE);
+        int[] lastOfDrain = FilledArrays.ints(operations.size(), NONE);
         int last = NONE;
         int acknowledged = 0;
         Overtaking found = NOTHING;

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.ArrayList;
@@ -215,8 +216,7 @@ final class QueueFates {
     }
 
     private void classifyDeliveries() {
-        int[] invokedAt = new int[numbers.size()];
-        Arrays.fill(invokedAt, Operation.NEVER);
+        int[] invokedAt = FilledArrays.ints(numbers.size(), Operation.NEVER);
         for (int i = 0; i < enqueues.length; i++) {
             invokedAt[valueOf[i]] = Math.min(invokedAt[valueOf[i]], operations.invoked()[enqueues[i]]);
         }

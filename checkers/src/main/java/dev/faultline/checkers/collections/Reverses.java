@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -153,8 +154,7 @@ final class Reverses {
         long[] byEnd = new long[numbers.size()];
         Arrays.setAll(byEnd, element -> (long) operations.completed()[acknowledged.getInt(element)] << 32 | element);
         Arrays.sort(byEnd);
-        int[] inRead = new int[numbers.size()];
-        Arrays.fill(inRead, NONE);
+        int[] inRead = FilledArrays.ints(numbers.size(), NONE);
         for (int read : answered) {
             int seen = NONE;
             for (Object value : answers.of(read)) {

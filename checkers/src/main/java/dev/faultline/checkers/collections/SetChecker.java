@@ -3,7 +3,7 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Without a final read, the verdict is UNKNOWN. The time is linear in the number of elements that were read.
  */
-public final class SetChecker implements Checker, TellsLosses {
+public final class SetChecker implements FindingChecker, TellsLosses {
 
     /** The first invocation and the first acknowledgement among the adds of an element. */
     private static final class Adds {
@@ -118,17 +118,8 @@ public final class SetChecker implements Checker, TellsLosses {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return decide(history);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> decide(history));
     }
 
     @Override

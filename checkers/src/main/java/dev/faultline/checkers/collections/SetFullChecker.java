@@ -4,7 +4,7 @@ import dev.faultline.checkers.collections.SetTimelines.Fate;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
@@ -49,7 +49,7 @@ import java.util.Optional;
  * element is lost if that read took effect last. Jepsen's {@code set-full} uses the read that was invoked last, so its
  * verdict depends on chance in this case.
  */
-public final class SetFullChecker implements Checker, TellsLosses {
+public final class SetFullChecker implements FindingChecker, TellsLosses {
     private static final int SLOWEST_MAX = 8;
 
     private final boolean fresh;
@@ -104,17 +104,9 @@ public final class SetFullChecker implements Checker, TellsLosses {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return new Sorted(history, every, duplicates).finding(name(), fresh);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(
+                name(), () -> new Sorted(history, every, duplicates).finding(name(), fresh));
     }
 
     @Override

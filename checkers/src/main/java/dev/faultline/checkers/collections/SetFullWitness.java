@@ -21,34 +21,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains the lost, missing, duplicated, unexpected and stale elements of a set, in that order. */
-final class SetFullWitness implements Witness, Evidence.Source {
+/**
+ * Explains the lost, missing, duplicated, unexpected and stale elements of a set, in that order.
+ *
+ * @param known the number of elements that were known to be present at some time
+ * @param stale the stale elements that count as violations; empty if staleness is allowed
+ */
+record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, IntList duplicated, IntList stale)
+        implements Witness, Evidence.Source {
     private static final int SHOWN_MAX = 3;
 
     /** The maximum number of reads to cite as lacking a lost element. */
     private static final int MISSED_MAX = 4;
-
-    private final SetTimelines set;
-    private final int known;
-    private final IntList lost;
-    private final Lacks missing;
-    private final IntList duplicated;
-    private final IntList stale;
-
-    /**
-     * Creates a witness.
-     *
-     * @param known the number of elements that were known to be present at some time
-     * @param stale the stale elements that count as violations; empty if staleness is allowed
-     */
-    SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, IntList duplicated, IntList stale) {
-        this.set = set;
-        this.known = known;
-        this.lost = lost;
-        this.missing = missing;
-        this.duplicated = duplicated;
-        this.stale = stale;
-    }
 
     @Override
     public String summary() {

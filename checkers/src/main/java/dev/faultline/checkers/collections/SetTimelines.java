@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.ArrayList;
@@ -70,11 +71,11 @@ final class SetTimelines {
         this.operations = operations;
         this.answers = new Answers(operations);
         this.reads = classify();
-        this.firstSeen = filled(numbers.size());
-        this.lastSeen = filled(numbers.size());
-        this.twice = filled(numbers.size());
+        this.firstSeen = FilledArrays.ints(numbers.size(), NONE);
+        this.lastSeen = FilledArrays.ints(numbers.size(), NONE);
+        this.twice = FilledArrays.ints(numbers.size(), NONE);
         this.run = new int[numbers.size()];
-        int[] inRead = filled(numbers.size());
+        int[] inRead = FilledArrays.ints(numbers.size(), NONE);
         for (int read = 0; read < reads.length; read++) {
             scan(read, inRead);
         }
@@ -87,12 +88,6 @@ final class SetTimelines {
      */
     static SetTimelines of(History history) {
         return new SetTimelines(history.columns());
-    }
-
-    private static int[] filled(int size) {
-        int[] array = new int[size];
-        Arrays.fill(array, NONE);
-        return array;
     }
 
     /** Indexes the adds, and returns the successful reads, latest invocation first. */

@@ -6,7 +6,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A submission of unknown outcome may or may not have happened. Without a final list, the verdict is UNKNOWN. The
  * time is linear in the number of tasks that were listed.
  */
-public final class TaskChecker implements Checker, TellsLosses {
+public final class TaskChecker implements FindingChecker, TellsLosses {
     private static final Keyword DONE = Keyword.of("done");
 
     @Override
@@ -52,17 +52,8 @@ public final class TaskChecker implements Checker, TellsLosses {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return new Judged(history.judged()).finding(name());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> new Judged(history.judged()).finding(name()));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
@@ -33,7 +33,7 @@ import java.util.Optional;
  * <p>If an acknowledged message was never dequeued, the verdict is UNKNOWN when no client found the queue empty
  * afterwards, or when a drain of unknown outcome may have taken it. The time is near-linear.
  */
-public final class TotalQueueChecker implements Checker, TellsLosses {
+public final class TotalQueueChecker implements FindingChecker, TellsLosses {
     private final boolean redelivers;
     private final boolean inOrder;
     private final boolean keepsUntilAck;
@@ -79,17 +79,8 @@ public final class TotalQueueChecker implements Checker, TellsLosses {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return decide(QueueFates.of(history, keepsUntilAck));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> decide(QueueFates.of(history, keepsUntilAck)));
     }
 
     /** Empty unless the fate of every acknowledged message is known. */

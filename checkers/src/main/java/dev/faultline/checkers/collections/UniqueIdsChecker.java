@@ -6,14 +6,14 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.internal.DescribedWitness;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FilledArrays;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that an id generator never issues the same id twice. The operation is {@code generate}, or a single function
  * of any other name. Results of nil are ignored. With fewer than two ids, the verdict is UNKNOWN. The time is linear.
  */
-public final class UniqueIdsChecker implements Checker {
+public final class UniqueIdsChecker implements FindingChecker {
     private static final int NONE = -1;
     private static final int SHOWN_MAX = 3;
 
@@ -39,17 +39,8 @@ public final class UniqueIdsChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return new Ids(history.columns()).finding(name());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> new Ids(history.columns()).finding(name()));
     }
 
     private static final class Ids {
@@ -66,8 +57,7 @@ public final class UniqueIdsChecker implements Checker {
 
         Ids(Operations operations) {
             this.operations = operations;
-            this.owners = new int[operations.valueTable().size()];
-            Arrays.fill(owners, NONE);
+            this.owners = FilledArrays.ints(operations.valueTable().size(), NONE);
             for (int op = 0; op < operations.size(); op++) {
                 if (operations.functions()[op] != 0) {
                     throw new MalformedOperation(operations.operation(op) + ": expected "

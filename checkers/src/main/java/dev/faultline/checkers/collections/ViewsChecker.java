@@ -5,7 +5,7 @@ import dev.faultline.checkers.collections.ViewsWitness.Kind;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * are not members at the end do not count. A change of unknown outcome may have happened, or may happen later. With
  * last views from fewer than two nodes, the verdict is UNKNOWN. The time is linear in the size of the views.
  */
-public final class ViewsChecker implements Checker {
+public final class ViewsChecker implements FindingChecker {
     private static final String MEMBERS = "members";
 
     @Override
@@ -47,17 +47,8 @@ public final class ViewsChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
-            return new Judged(history.judged()).finding(name());
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> new Judged(history.judged()).finding(name()));
     }
 
     /** The adds and removes of one member, in invocation order. */

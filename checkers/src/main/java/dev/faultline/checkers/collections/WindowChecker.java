@@ -3,12 +3,11 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.checkers.verdict.Unknown;
-import dev.faultline.checkers.verdict.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ import java.util.Optional;
  * one that no client sent. Sums may lag, but VALID requires one result that covers all acknowledged events, and no
  * result that came too late to be checked. The time is O((events + results × windows) log events).
  */
-public final class WindowChecker implements Checker, TellsLosses {
+public final class WindowChecker implements FindingChecker, TellsLosses {
     /** The width of the windows that the built-in workload records. */
     public static final int DEFAULT_WIDTH_SECONDS = 5;
 
@@ -57,11 +56,6 @@ public final class WindowChecker implements Checker, TellsLosses {
     @Override
     public String claim() {
         return "all reported sums match a replay of the log";
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

@@ -5,10 +5,9 @@ import dev.faultline.checkers.election.ElectionHistory.Beat;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
@@ -42,7 +41,7 @@ import java.util.stream.Stream;
  * @param stalls whether leaders were meant to stall until they are deposed, so that a history proves nothing unless one
  *     was fenced off
  */
-public record Succession(boolean stalls) implements Checker, TellsVacuity {
+public record Succession(boolean stalls) implements FindingChecker, TellsVacuity {
     /** The error of an assignment that was fenced off. These are counted. */
     public static final String FENCED = "refused: the plan is of a later epoch";
 
@@ -60,13 +59,8 @@ public record Succession(boolean stalls) implements Checker, TellsVacuity {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             ElectionHistory election = ElectionHistory.of(history);
             Map<String, Object> details = new LinkedHashMap<>();
             details.put(
@@ -79,9 +73,7 @@ public record Succession(boolean stalls) implements Checker, TellsVacuity {
                     .<Verdict>map(Verdict::invalid)
                     .orElseGet(() -> new Valid(List.of()));
             return new Finding(name(), verdict, details);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     /**

@@ -2,8 +2,8 @@ package dev.faultline.checkers.eventual;
 
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.model.Register;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +53,12 @@ final class Clusters {
         this.operations = operations;
         List<@Nullable Object> table = operations.valueTable();
         int count = table.size();
-        begun = filled(count, Integer.MAX_VALUE);
-        there = filled(count, Integer.MAX_VALUE);
-        needed = filled(count, CREATION);
-        writer = filled(count, NONE);
-        thereBy = filled(count, NONE);
-        neededBy = filled(count, NONE);
+        begun = FilledArrays.ints(count, Integer.MAX_VALUE);
+        there = FilledArrays.ints(count, Integer.MAX_VALUE);
+        needed = FilledArrays.ints(count, CREATION);
+        writer = FilledArrays.ints(count, NONE);
+        thereBy = FilledArrays.ints(count, NONE);
+        neededBy = FilledArrays.ints(count, NONE);
         kept = new boolean[count];
         int nothing = NONE;
         for (int value = 0; value < count; value++) {
@@ -81,12 +81,6 @@ final class Clusters {
                 read(op);
             }
         }
-    }
-
-    private static int[] filled(int count, int value) {
-        int[] filled = new int[count];
-        Arrays.fill(filled, value);
-        return filled;
     }
 
     private static boolean[] writes(Operations operations) {

@@ -3,12 +3,11 @@ package dev.faultline.checkers.eventual;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.CasRegister;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
@@ -43,7 +42,7 @@ import java.util.stream.Collectors;
  * never healed may explain a difference. Reads of nil are ignored, unless the register treats nil as a value. The time
  * is linear in the number of operations.
  */
-public final class ConvergenceChecker implements Checker {
+public final class ConvergenceChecker implements FindingChecker {
     private final CasRegister register;
     private final KeyBy keyBy;
     private final long settlingNanos;
@@ -103,13 +102,8 @@ public final class ConvergenceChecker implements Checker {
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Quiet quiet = Quiet.of(history);
             List<FinalAnswers> keys = new ArrayList<>();
             Linearizability.of(register).keyBy(keyBy).objects(history).forEach((key, operations) -> {
@@ -118,9 +112,7 @@ public final class ConvergenceChecker implements Checker {
                 }
             });
             return new Finding(name(), verdict(history, quiet, keys), details(keys));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     private static Verdict verdict(History history, Quiet quiet, List<FinalAnswers> keys) {

@@ -3,7 +3,7 @@ package dev.faultline.checkers.eventual;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.checkers.verdict.TellsLosses;
@@ -33,7 +33,7 @@ import java.util.TreeSet;
  *
  * <p>The time is near-linear in the number of messages.
  */
-public final class LogChecker implements Checker, TellsLosses {
+public final class LogChecker implements FindingChecker, TellsLosses {
     private final Set<LogAnomaly> allowed;
     private final Set<Demand> demands;
 
@@ -103,11 +103,6 @@ public final class LogChecker implements Checker, TellsLosses {
     @Override
     public String claim() {
         return "no message was lost, duplicated or out of order";
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

@@ -4,10 +4,10 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.Register;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
@@ -32,7 +32,7 @@ import java.util.Optional;
  * <p>For k up to 2, the time is O(n log n). A greater k needs a search. If that reaches its step limit, k is reported
  * as a range, and the verdict is UNKNOWN if it depends on it.
  */
-public final class StalenessChecker implements Checker, TellsVacuity {
+public final class StalenessChecker implements FindingChecker, TellsVacuity {
     private static final long STEPS_MAX = 2_000_000;
 
     private final int allowed;
@@ -80,11 +80,6 @@ public final class StalenessChecker implements Checker, TellsVacuity {
     @Override
     public String claim() {
         return allowed == 1 ? "no read was stale" : "every read returned one of the latest " + allowed + " values";
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

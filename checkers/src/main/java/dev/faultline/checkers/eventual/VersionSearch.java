@@ -1,7 +1,7 @@
 package dev.faultline.checkers.eventual;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +70,7 @@ final class VersionSearch {
     /** Returns whether an order exists, or null if the step budget or the window cut the search short. */
     @Nullable
     Boolean run() {
-        int[] open = new int[k];
-        Arrays.fill(open, Integer.MAX_VALUE);
+        int[] open = FilledArrays.ints(k, Integer.MAX_VALUE);
         Map<Left, List<int[]>> orders = Map.of(new Left(chunk.length, 0), List.of(open));
         for (int length = 0; length < chunk.length && !orders.isEmpty(); length++) {
             Map<Left, List<int[]>> longer = new HashMap<>();

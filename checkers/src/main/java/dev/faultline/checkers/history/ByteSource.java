@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Buffered UTF-8 input that tracks its line and column. Non-ASCII bytes never end a token or a string, so parsers
@@ -319,5 +320,14 @@ final class ByteSource {
         Arrays.fill(buffer, limit, limit + SLACK, (byte) 0);
         ended = read < 0;
         return read > 0;
+    }
+
+    HistoryFormatException cutOff(String expectation) {
+        return expected(expectation + ", but the input ends");
+    }
+
+    /** A value as EDN, cut short if it is long. */
+    static String shownValue(@Nullable Object value) {
+        return shown(Edn.print(value));
     }
 }

@@ -44,7 +44,7 @@ final class CallRecord {
         String name = fields.function();
         if (name == null) {
             throw new IllegalArgumentException("expected the name of the function, such as \"op\": \"read\", not "
-                    + shown(fields.get(Part.FUNCTION)));
+                    + ByteSource.shownValue(fields.get(Part.FUNCTION)));
         }
         function = name;
         settle(written);
@@ -125,7 +125,8 @@ final class CallRecord {
         Outcome stated = status == null ? null : CallWords.outcome(status);
         if (status != null && stated == null) {
             throw new IllegalArgumentException(
-                    "expected the call's status to be ok, fail or info (unknown outcome), not " + shown(status));
+                    "expected the call's status to be ok, fail or info (unknown outcome), not "
+                            + ByteSource.shownValue(status));
         }
         if (stated != null && stated != Outcome.OK) {
             return CallWords.gaveUp(status, error()) ? Outcome.INFO : stated;
@@ -318,9 +319,5 @@ final class CallRecord {
     /** The names of the ignored fields. */
     List<String> ignored() {
         return etcd == null ? fields.ignored() : List.of();
-    }
-
-    private static String shown(@Nullable Object value) {
-        return ByteSource.shown(Edn.print(value));
     }
 }

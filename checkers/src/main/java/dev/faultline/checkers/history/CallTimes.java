@@ -79,7 +79,8 @@ final class CallTimes {
         BigDecimal whole = scaled.setScale(0, RoundingMode.FLOOR);
         int fraction = scaled.subtract(whole).movePointRight(9).intValue();
         if (whole.abs().compareTo(BigDecimal.valueOf(NEVER)) >= 0) {
-            throw new IllegalArgumentException("expected a time within 290 years of 1970, not " + shown(time));
+            throw new IllegalArgumentException(
+                    "expected a time within 290 years of 1970, not " + ByteSource.shownValue(time));
         }
         fractions |= fraction != 0;
         largest = Math.max(largest, Math.abs(whole.longValue()));
@@ -99,7 +100,8 @@ final class CallTimes {
         long factor = unit > 0 && !isDate(time) ? unit : whole ? 1 : BILLION;
         BigDecimal nanos = number.multiply(BigDecimal.valueOf(factor)).setScale(0, RoundingMode.HALF_EVEN);
         if (nanos.signum() < 0 || nanos.compareTo(BigDecimal.valueOf(NEVER)) > 0) {
-            throw new IllegalArgumentException("expected :time to be a number of at least 0, not " + shown(time));
+            throw new IllegalArgumentException(
+                    "expected :time to be a number of at least 0, not " + ByteSource.shownValue(time));
         }
         return nanos.longValue();
     }
@@ -172,7 +174,8 @@ final class CallTimes {
             }
         }
         throw new IllegalArgumentException(
-                "expected a time, which is a number or a date such as 2026-01-31T12:00:00.123Z, not " + shown(time));
+                "expected a time, which is a number or a date such as 2026-01-31T12:00:00.123Z, not "
+                        + ByteSource.shownValue(time));
     }
 
     private static long date(String text) {
@@ -189,12 +192,8 @@ final class CallTimes {
                     : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
             return Math.addExact(Math.multiplyExact(instant.getEpochSecond(), BILLION), instant.getNano());
         } catch (DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("expected a time, not " + shown(text), e);
+            throw new IllegalArgumentException("expected a time, not " + ByteSource.shownValue(text), e);
         }
-    }
-
-    private static String shown(@Nullable Object value) {
-        return ByteSource.shown(Edn.print(value));
     }
 
     /** All times in nanoseconds, in the order in which they were added. */

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads EDN values one at a time, so that a file need never be in memory whole. */
 final class EdnParser implements ValueParser {
-    /** A nesting limit that no real history reaches, and that prevents a stack overflow. */
-    private static final int DEPTH_MAX = 400;
-
     private final ByteSource source;
     private final StringBuilder text = new StringBuilder();
     private final ByteNames<Keyword> keywords = new ByteNames<>();
@@ -85,7 +82,7 @@ final class EdnParser implements ValueParser {
             case '\\' -> EdnAtoms.character(characterName(), source);
             case '#' -> dispatch();
             case ']', ')', '}' -> throw source.expected("a value, not " + (char) source.peek());
-            case ByteSource.END -> throw cutOff("a value");
+            case ByteSource.END -> throw source.cutOff("a value");
             default -> atom();
         };
         depth--;
@@ -102,7 +99,7 @@ final class EdnParser implements ValueParser {
                 return elements;
             }
             if (c == ByteSource.END) {
-                throw cutOff(String.valueOf(close));
+                throw source.cutOff(String.valueOf(close));
             }
             elements.add(value());
         }
@@ -118,14 +115,14 @@ final class EdnParser implements ValueParser {
                 return Collections.unmodifiableMap(map);
             }
             if (c == ByteSource.END) {
-                throw cutOff("}");
+                throw source.cutOff("}");
             }
             Object key = value();
             if (skipBlank() == '}') {
-                throw source.expected("a value for the key " + shown(key));
+                throw source.expected("a value for the key " + ByteSource.shownValue(key));
             }
             if (map.containsKey(key)) {
-                throw source.expected("each key once, but " + shown(key) + " appears twice");
+                throw source.expected("each key once, but " + ByteSource.shownValue(key) + " appears twice");
             }
             map.put(key, value());
         }
@@ -135,7 +132,7 @@ final class EdnParser implements ValueParser {
         Set<@Nullable Object> set = new LinkedHashSet<>();
         for (Object element : elements('}')) {
             if (!set.add(element)) {
-                throw source.expected("each element once, but " + shown(element) + " appears twice");
+                throw source.expected("each element once, but " + ByteSource.shownValue(element) + " appears twice");
             }
         }
         return Collections.unmodifiableSet(set);
@@ -153,7 +150,7 @@ final class EdnParser implements ValueParser {
             return EdnAtoms.symbolicNumber(source.token(), source);
         }
         if (c == ByteSource.END) {
-            throw cutOff("a tag");
+            throw source.cutOff("a tag");
         }
         if (c == ':') {
             return namespacedMap();
@@ -206,7 +203,7 @@ final class EdnParser implements ValueParser {
         for (Map.Entry<@Nullable Object, @Nullable Object> entry : map().entrySet()) {
             Object key = qualified(entry.getKey(), namespace);
             if (qualified.containsKey(key)) {
-                throw source.expected("each key once, but " + shown(key) + " appears twice");
+                throw source.expected("each key once, but " + ByteSource.shownValue(key) + " appears twice");
             }
             qualified.put(key, entry.getValue());
         }
@@ -221,10 +218,6 @@ final class EdnParser implements ValueParser {
         String whole = name.startsWith("_/") ? name.substring(2) : namespace + "/" + name;
         boolean fits = key instanceof Keyword ? Keyword.isValid(whole) : EdnAtoms.isSymbol(whole);
         return !fits ? key : key instanceof Keyword ? Keyword.of(whole) : new Symbol(whole);
-    }
-
-    private static String shown(@Nullable Object value) {
-        return ByteSource.shown(Edn.print(value));
     }
 
     private @Nullable Object atom() throws IOException {
@@ -270,7 +263,7 @@ final class EdnParser implements ValueParser {
         source.next();
         int first = source.nextCodePoint();
         if (first == ByteSource.END) {
-            throw cutOff("a character after \\");
+            throw source.cutOff("a character after \\");
         }
         return Character.toString(first) + source.token();
     }
@@ -296,7 +289,7 @@ final class EdnParser implements ValueParser {
             }
             text.append(new String(source.buffer, from, until - from, StandardCharsets.UTF_8));
             if (!whole && source.ended()) {
-                throw cutOff("\" at the end of the string");
+                throw source.cutOff("\" at the end of the string");
             } else if (!whole) {
                 source.fill();
             } else if (source.next() == '"') {
@@ -334,7 +327,7 @@ final class EdnParser implements ValueParser {
             case 'f' -> '\f';
             case '"', '\\' -> (char) c;
             case 'u' -> hexEscape(source);
-            case ByteSource.END -> throw cutOff("\" at the end of the string");
+            case ByteSource.END -> throw source.cutOff("\" at the end of the string");
             default -> throw source.expected("one of t r n b f u \\ \" after \\ in a string");
         };
     }
@@ -354,9 +347,5 @@ final class EdnParser implements ValueParser {
             code = code << 4 | digit;
         }
         return (char) code;
-    }
-
-    private HistoryFormatException cutOff(String expectation) {
-        return source.expected(expectation + ", but the input ends");
     }
 }

@@ -107,12 +107,9 @@ final class EventCodec {
             case "fail" -> EventType.FAIL;
             case "info" -> EventType.INFO;
             default ->
-                throw new IllegalArgumentException("expected :type :invoke, :ok, :fail or :info, not " + shown(type));
+                throw new IllegalArgumentException(
+                        "expected :type :invoke, :ok, :fail or :info, not " + ByteSource.shownValue(type));
         };
-    }
-
-    private static String shown(@Nullable Object value) {
-        return ByteSource.shown(Edn.print(value));
     }
 
     /** The process of that name or number. */
@@ -124,7 +121,8 @@ final class EventCodec {
                 || process instanceof Symbol) {
             return new ProcessId(process);
         }
-        throw new IllegalArgumentException("expected :process to be a whole number or a name, not " + shown(process));
+        throw new IllegalArgumentException(
+                "expected :process to be a whole number or a name, not " + ByteSource.shownValue(process));
     }
 
     private static String function(@Nullable Object function) {
@@ -140,7 +138,7 @@ final class EventCodec {
         if (function instanceof List<?>) {
             return Edn.print(function); // Composed nemeses use a vector, such as [:clock :start].
         }
-        throw new IllegalArgumentException("expected :f to be a keyword, not " + shown(function));
+        throw new IllegalArgumentException("expected :f to be a keyword, not " + ByteSource.shownValue(function));
     }
 
     /** Returns the number, or -1 if it is absent. A recorded -1 also means absent. */
@@ -155,7 +153,7 @@ final class EventCodec {
             return Long.parseLong(text); // an index written as a string
         }
         throw new IllegalArgumentException(
-                "expected :" + key + " to be a whole number of at least 0, not " + shown(number));
+                "expected :" + key + " to be a whole number of at least 0, not " + ByteSource.shownValue(number));
     }
 
     /**

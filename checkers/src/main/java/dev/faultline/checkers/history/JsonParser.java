@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * keywords, and the process {@code "nemesis"} is the nemesis.
  */
 final class JsonParser implements ValueParser {
-    /** A nesting limit that no real history reaches, and that prevents a stack overflow. */
-    private static final int DEPTH_MAX = 400;
-
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
     private final ByteSource source;
@@ -86,7 +83,7 @@ final class JsonParser implements ValueParser {
             case '[' -> array();
             case '{' -> object();
             case '"' -> string();
-            case ByteSource.END -> throw cutOff("a value");
+            case ByteSource.END -> throw source.cutOff("a value");
             default -> word();
         };
         depth--;
@@ -115,14 +112,16 @@ final class JsonParser implements ValueParser {
         }
         do {
             if (skip() != '"') {
-                throw source.peek() == ByteSource.END ? cutOff("a key") : source.expected("a key, which is a string");
+                throw source.peek() == ByteSource.END
+                        ? source.cutOff("a key")
+                        : source.expected("a key, which is a string");
             }
             String key = string();
             if (map.containsKey(key)) {
                 throw source.expected("each key once, but " + ByteSource.shown(Edn.print(key)) + " appears twice");
             }
             if (skip() != ':') {
-                throw source.peek() == ByteSource.END ? cutOff(":") : source.expected(": after a key");
+                throw source.peek() == ByteSource.END ? source.cutOff(":") : source.expected(": after a key");
             }
             source.next();
             map.put(key, value());
@@ -134,7 +133,7 @@ final class JsonParser implements ValueParser {
     private boolean another(char close) throws IOException {
         int c = skip();
         if (c != ',' && c != close) {
-            throw c == ByteSource.END ? cutOff(String.valueOf(close)) : source.expected("a comma or " + close);
+            throw c == ByteSource.END ? source.cutOff(String.valueOf(close)) : source.expected("a comma or " + close);
         }
         source.next();
         if (c == ',' && skip() == close) {
@@ -174,7 +173,7 @@ final class JsonParser implements ValueParser {
         while (true) {
             int c = source.peek();
             if (c == ByteSource.END) {
-                throw cutOff("\" at the end of the string");
+                throw source.cutOff("\" at the end of the string");
             } else if (c < ' ') {
                 throw source.expected("no control character in a string");
             } else if (c == '"') {
@@ -199,7 +198,7 @@ final class JsonParser implements ValueParser {
             case 't' -> '\t';
             case '"', '\\', '/' -> (char) c;
             case 'u' -> EdnParser.hexEscape(source);
-            case ByteSource.END -> throw cutOff("\" at the end of the string");
+            case ByteSource.END -> throw source.cutOff("\" at the end of the string");
             default -> throw source.expected("one of b f n r t u \\ / \" after \\ in a string");
         };
     }
@@ -246,10 +245,6 @@ final class JsonParser implements ValueParser {
             }
         }
         return Math.max(1, length);
-    }
-
-    private HistoryFormatException cutOff(String expectation) {
-        return source.expected(expectation + ", but the input ends");
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.Map;
  * <p>The format has no times, but a history has an order of events. The first transactions of all sessions therefore overlap, then
  * the second ones, and so on. Only the order within a session means anything, so real-time levels must not be checked.
  */
-final class PlumeText {
+record PlumeText(ByteSource source) {
     private static final Keyword READ = Keyword.of("r");
     private static final Keyword WRITE = Keyword.of("w");
     private static final long ABORTED = -1;
@@ -24,12 +24,6 @@ final class PlumeText {
     private record Step(boolean writes, long key, long value) {}
 
     private record Transaction(long session, boolean isAborted, List<Step> steps) {}
-
-    private final ByteSource source;
-
-    private PlumeText(ByteSource source) {
-        this.source = source;
-    }
 
     /** Whether the text begins with such a step. Nothing is consumed. */
     static boolean is(ByteSource source) {

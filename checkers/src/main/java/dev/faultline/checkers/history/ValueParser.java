@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses a sequence of values in one file format. */
 interface ValueParser {
+    /** A nesting limit that no real history reaches, and that prevents a stack overflow. */
+    int DEPTH_MAX = 400;
+
     /** Skips separators, and returns the next byte without consuming it, or {@link ByteSource#END}. */
     int skipBlank() throws IOException;
 

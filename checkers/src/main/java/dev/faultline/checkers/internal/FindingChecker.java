@@ -1,9 +1,13 @@
 package dev.faultline.checkers.internal;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** A checker that computes a finding with details, and takes its verdict from that finding. */
 public interface FindingChecker extends Checker {
@@ -13,5 +17,14 @@ public interface FindingChecker extends Checker {
     @Override
     default Verdict check(History history) {
         return find(history).verdict();
+    }
+
+    /** The finding, or an UNKNOWN one that names the operation if computing it meets a malformed operation. */
+    static Finding unlessMalformed(String checker, Supplier<Finding> finding) {
+        try {
+            return finding.get();
+        } catch (MalformedOperation e) {
+            return new Finding(checker, Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.linear.FastPath.Answer;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntArrays;
@@ -65,8 +66,8 @@ final class Contents {
         this.words = words;
         this.moments = Moments.of(operations);
         int values = operations.valueTable().size();
-        this.puts = filled(values);
-        this.takes = filled(values);
+        this.puts = FilledArrays.ints(values, NONE);
+        this.takes = FilledArrays.ints(values, NONE);
         this.from = new int[values];
         this.until = new int[values];
         this.peeks = new int[operations.size()];
@@ -77,12 +78,6 @@ final class Contents {
         if (answer == null) {
             answer = match();
         }
-    }
-
-    private static int[] filled(int size) {
-        int[] array = new int[size];
-        Arrays.fill(array, NONE);
-        return array;
     }
 
     private @Nullable Answer read(int op) {

@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.history.ValueParts;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.model.ElementSet;
 import dev.faultline.checkers.model.Model;
 import java.util.Arrays;
@@ -64,17 +65,11 @@ final class ElementSpans implements FastPath {
             this.operations = operations;
             this.moments = Moments.of(operations);
             this.parts = operations.valueParts();
-            this.adds = filled(parts.count());
-            this.removals = filled(parts.count());
-            this.foundFirst = filled(parts.count());
-            this.foundLast = filled(parts.count());
-            this.missed = filled(operations.size());
-        }
-
-        private static int[] filled(int size) {
-            int[] array = new int[size];
-            Arrays.fill(array, NONE);
-            return array;
+            this.adds = FilledArrays.ints(parts.count(), NONE);
+            this.removals = FilledArrays.ints(parts.count(), NONE);
+            this.foundFirst = FilledArrays.ints(parts.count(), NONE);
+            this.foundLast = FilledArrays.ints(parts.count(), NONE);
+            this.missed = FilledArrays.ints(operations.size(), NONE);
         }
 
         Answer decide() {

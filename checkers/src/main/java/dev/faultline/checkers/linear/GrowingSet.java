@@ -1,12 +1,12 @@
 package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.model.ElementSet;
 import dev.faultline.checkers.model.Model;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import it.unimi.dsi.fastutil.objects.Object2IntOpenHashMap;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -63,8 +63,7 @@ final class GrowingSet implements FastPath {
             this.operations = operations;
             this.moments = Moments.of(operations);
             this.found = new Set<?>[operations.size()];
-            this.places = new int[operations.size()];
-            Arrays.fill(places, Integer.MAX_VALUE);
+            this.places = FilledArrays.ints(operations.size(), Integer.MAX_VALUE);
             adds.defaultReturnValue(NONE);
         }
 

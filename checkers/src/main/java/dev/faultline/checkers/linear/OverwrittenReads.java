@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.model.HoldsOneValue;
 import java.util.Arrays;
 import java.util.List;
@@ -50,8 +51,7 @@ final class OverwrittenReads {
         this.invoked = operations.invoked();
         this.completed = operations.completed();
         this.newestBefore = new int[invoked.length];
-        this.lastWriter = new int[values.valueCount];
-        Arrays.fill(lastWriter, NONE);
+        this.lastWriter = FilledArrays.ints(values.valueCount, NONE);
         lastWriter[values.initial] = CREATION;
         walk(key);
     }

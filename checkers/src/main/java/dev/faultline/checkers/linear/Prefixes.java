@@ -1,6 +1,7 @@
 package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.BinarySearch;
 import dev.faultline.checkers.model.HoldsOneValue;
 import dev.faultline.checkers.model.Model;
 import java.util.ArrayList;
@@ -150,17 +151,7 @@ final class Prefixes<S extends Model<S>> {
 
     /** The first completion at that rank or after it. */
     private int firstFrom(int rank) {
-        int low = 0;
-        int high = completed.size() - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (completed.get(middle).completedRank() < rank) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.first(completed.size() - 1, at -> completed.get(at).completedRank() >= rank);
     }
 
     /** Runs an exponential search from the given completion for the boundary between good and bad prefixes. */

@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.internal.HoldsKeys;
 import dev.faultline.checkers.model.HoldsOneValue;
 import dev.faultline.checkers.model.Model;
@@ -178,8 +179,7 @@ final class Preparation {
         }
 
         private int[] firstNeeds(int valueCount) {
-            int[] first = new int[valueCount];
-            Arrays.fill(first, Operation.NEVER);
+            int[] first = FilledArrays.ints(valueCount, Operation.NEVER);
             for (int op = 0; op < ends.length; op++) {
                 if (needed[op] >= 0) {
                     first[needed[op]] = Math.min(first[needed[op]], ends[op]);

@@ -14,17 +14,9 @@ import java.util.stream.Collectors;
  * and so is a read of nil that gives no information. Such a read is plausible before the first write. But if all reads
  * return nil even after a write, the history tested nothing.
  */
-final class Refusable {
+record Refusable(Model<?> model, KeyBy keyBy) {
     /** Functions that a working system accepts in every state. A compare-and-set may legitimately always fail. */
     private static final Set<String> WRITES = Set.of("write", "put", "append", "add");
-
-    private final Model<?> model;
-    private final KeyBy keyBy;
-
-    Refusable(Model<?> model, KeyBy keyBy) {
-        this.model = model;
-        this.keyBy = keyBy;
-    }
 
     /** Whether any operation, on any key, has a result that the model rejects in some state. */
     boolean any(List<Operation> operations) {

@@ -1,18 +1,16 @@
 package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.model.Access;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.model.HoldsOneValue;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.Register;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +38,7 @@ import java.util.Optional;
  *
  * @param <S> the model
  */
-public final class Regularity<S extends Model<S> & HoldsOneValue> implements Checker, TellsVacuity {
+public final class Regularity<S extends Model<S> & HoldsOneValue> implements FindingChecker, TellsVacuity {
     /** The name of this checker in findings and on the command line. */
     public static final String NAME = "regular";
 
@@ -97,15 +95,10 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Che
         return "satisfy regular register semantics";
     }
 
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
     /** Returns the verdict. If the history has keys, the detail {@code verdicts} has the verdict of each key. */
     @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Map<String, List<Operation>> objects = linearizability().objects(history);
             List<Verdict> verdicts = new ArrayList<>();
             Map<String, Object> byKey = new LinkedHashMap<>();
@@ -120,9 +113,7 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Che
                 details.put("verdicts", byKey);
             }
             return new Finding(name(), verdicts.isEmpty() ? Verdict.valid() : Verdict.compose(verdicts), details);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     private Verdict decide(String key, List<Operation> operations) {

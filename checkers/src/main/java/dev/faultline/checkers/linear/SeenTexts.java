@@ -2,6 +2,7 @@ package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.linear.FastPath.Answer;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.ints.IntSet;
@@ -72,8 +73,7 @@ final class SeenTexts {
                 return new Answer.NotMine("there is " + operations.operation(op));
             }
         }
-        int[] states = new int[operations.valueTable().size()];
-        Arrays.fill(states, NONE);
+        int[] states = FilledArrays.ints(operations.valueTable().size(), NONE);
         for (int op = 0; op < needed.length; op++) {
             if (put[op] == NONE && operations.ok()[op]) {
                 int found = operations.results()[op];

@@ -1,12 +1,10 @@
 package dev.faultline.checkers.lock;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
@@ -40,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leaseMillis how long a lock is held unless it is renewed
  */
-public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity {
+public record MutualExclusion(long leaseMillis) implements FindingChecker, TellsVacuity {
 
     public MutualExclusion {
         if (leaseMillis <= 0) {
@@ -59,13 +57,8 @@ public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity
     }
 
     @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             List<LockHistory> locks = LockHistory.of(history);
             Overlaps overlaps = Overlaps.in(locks);
             Map<String, Object> details = new LinkedHashMap<>();
@@ -74,9 +67,7 @@ public record MutualExclusion(long leaseMillis) implements Checker, TellsVacuity
             details.put("overlapping holds", overlaps.count());
             details.put("ms of overlap", overlaps.nanos() / 1_000_000);
             return new Finding(name(), decide(locks), details);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     /** A history is vacuous unless some lock had at least two holders. */

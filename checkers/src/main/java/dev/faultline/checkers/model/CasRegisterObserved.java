@@ -3,6 +3,7 @@ package dev.faultline.checkers.model;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.OperationCopies;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -65,18 +66,7 @@ public record CasRegisterObserved(@Nullable Object value, boolean nilIsValue) im
     }
 
     private static Operation answered(Operation failed) {
-        return new Operation(
-                failed.process(),
-                REFUSED,
-                failed.argument(),
-                failed.argument(),
-                Outcome.OK,
-                failed.invokedRank(),
-                failed.completedRank(),
-                failed.invokedAt(),
-                failed.completedAt(),
-                failed.node(),
-                failed.error());
+        return OperationCopies.as(failed, REFUSED, Outcome.OK).with(failed.argument(), failed.argument());
     }
 
     @Override

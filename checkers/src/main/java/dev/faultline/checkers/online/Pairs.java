@@ -3,7 +3,7 @@ package dev.faultline.checkers.online;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.ProcessId;
-import java.util.Arrays;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,7 @@ final class Pairs {
     }
 
     static Pairs of(List<Event> events) {
-        int[] others = new int[events.size()];
-        Arrays.fill(others, NONE);
+        int[] others = FilledArrays.ints(events.size(), NONE);
         Map<ProcessId, Integer> open = new HashMap<>();
         for (int rank = 0; rank < others.length; rank++) {
             Event event = events.get(rank);

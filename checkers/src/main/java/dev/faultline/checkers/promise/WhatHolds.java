@@ -1,8 +1,8 @@
 package dev.faultline.checkers.promise;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.sanity.Substance;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * Finds which of several guarantees a history satisfies. Guarantees implied by a satisfied one are not checked again.
  * The verdict is INVALID if any is violated, with the witness of the weakest.
  */
-public final class WhatHolds implements Checker {
+public final class WhatHolds implements FindingChecker {
     /** The key of the finding's detail that lists the strongest satisfied guarantees. */
     public static final String KEPT = "keeps";
 
@@ -54,11 +54,6 @@ public final class WhatHolds implements Checker {
     @Override
     public String claim() {
         return "keep all of " + String.join(", ", guarantees.keySet());
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Replacements;
+import dev.faultline.checkers.internal.OperationCopies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +37,7 @@ public record AbsentReads(History history, boolean tuples) {
                     && saysNoKey(history.event(all.completed()[op]).error())) {
                 Operation failed = all.operation(op);
                 Object nil = answer(failed.argument(), null);
-                reads.add(as(failed.with(nil, nil), isRead(function) ? function : reading, Outcome.OK));
+                reads.add(OperationCopies.as(failed.with(nil, nil), isRead(function) ? function : reading, Outcome.OK));
             }
         }
         return Replacements.in(history, reads);
@@ -49,7 +50,7 @@ public record AbsentReads(History history, boolean tuples) {
 
     /** Reads of nil fail, so that no model learns anything from them. */
     public History failing() {
-        return replaced(read -> as(read, read.function(), Outcome.FAIL));
+        return replaced(read -> OperationCopies.as(read, read.function(), Outcome.FAIL));
     }
 
     private History replaced(UnaryOperator<Operation> how) {
@@ -85,20 +86,5 @@ public record AbsentReads(History history, boolean tuples) {
         Object first = error instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : error;
         Object name = first instanceof Keyword keyword ? keyword.name() : first;
         return name instanceof String text && NO_KEY.matcher(text).matches();
-    }
-
-    private static Operation as(Operation call, String function, Outcome outcome) {
-        return new Operation(
-                call.process(),
-                function,
-                call.argument(),
-                call.result(),
-                outcome,
-                call.invokedRank(),
-                call.completedRank(),
-                call.invokedAt(),
-                call.completedAt(),
-                call.node(),
-                call.error());
     }
 }

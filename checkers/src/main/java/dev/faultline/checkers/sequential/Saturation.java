@@ -1,5 +1,6 @@
 package dev.faultline.checkers.sequential;
 
+import dev.faultline.checkers.internal.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -127,34 +128,12 @@ final class Saturation {
 
     /** Returns the index of the chain's first write that does not precede the operation. */
     private int firstNotBefore(List<Integer> ofChain, int op) {
-        int low = 0;
-        int high = ofChain.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            int candidate = ofChain.get(middle);
-            if (candidate != op && precedes(candidate, op)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.first(ofChain.size(), at -> ofChain.get(at) == op || !precedes(ofChain.get(at), op));
     }
 
     /** Returns the index of the chain's first write that follows the writer. */
     private int firstAfter(List<Integer> ofChain, int writer) {
-        int low = 0;
-        int high = ofChain.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            int candidate = ofChain.get(middle);
-            if (candidate == writer || !precedes(writer, candidate)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.first(ofChain.size(), at -> ofChain.get(at) != writer && precedes(writer, ofChain.get(at)));
     }
 
     /** Propagates the vector clocks in topological order (Kahn's algorithm). Returns a cycle, or an empty list. */

@@ -1,16 +1,14 @@
 package dev.faultline.checkers.sequential;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.Model;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.ArrayList;
@@ -30,7 +28,7 @@ import java.util.Optional;
  *
  * @param <S> the model
  */
-public final class Sequential<S extends Model<S>> implements Checker, TellsVacuity {
+public final class Sequential<S extends Model<S>> implements FindingChecker, TellsVacuity {
     private final S model;
     private final Budget budget;
     private final KeyBy keyBy;
@@ -65,15 +63,10 @@ public final class Sequential<S extends Model<S>> implements Checker, TellsVacui
         return "are sequentially consistent";
     }
 
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
     /** Returns the verdict. If the history has keys, the detail {@code verdicts} has the verdict of each key. */
     @Override
     public Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Map<String, List<Operation>> objects =
                     Linearizability.of(model).keyBy(keyBy).objects(history);
             List<Verdict> verdicts = new ArrayList<>();
@@ -89,9 +82,7 @@ public final class Sequential<S extends Model<S>> implements Checker, TellsVacui
                 details.put("verdicts", byKey);
             }
             return new Finding(name(), verdicts.isEmpty() ? Verdict.valid() : Verdict.compose(verdicts), details);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.checkers.session;
 import static dev.faultline.checkers.session.Accesses.BEGINNING;
 import static dev.faultline.checkers.session.Accesses.NONE;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -93,20 +94,14 @@ final class CausalPast {
         this.visible = new Clock[size];
         this.latest = new int[accesses.keys][][];
         this.now = new Clock[sessions];
-        this.own = filled(sessions);
+        this.own = FilledArrays.ints(sessions, NONE);
         this.next = Arrays.copyOf(accesses.first, sessions);
-        this.lastLink = filled(sessions);
-        this.waiting = filled(size);
-        this.waitingToo = filled(sessions);
+        this.lastLink = FilledArrays.ints(sessions, NONE);
+        this.waiting = FilledArrays.ints(size, NONE);
+        this.waitingToo = FilledArrays.ints(sessions, NONE);
         this.matters = new boolean[size];
         Arrays.fill(now, Clock.ZERO);
         Arrays.fill(latest, NO_BLOCKS);
-    }
-
-    private static int[] filled(int size) {
-        int[] array = new int[size];
-        Arrays.fill(array, NONE);
-        return array;
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.faultline.checkers.session;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
-import java.util.Arrays;
 
 /**
  * Ordering constraints between writes to the same register: if one write was visible to a read that returned another,
@@ -23,8 +23,7 @@ final class Older {
 
     Older(Accesses accesses) {
         this.accesses = accesses;
-        this.recent = new int[accesses.size()];
-        Arrays.fill(recent, Accesses.NONE);
+        this.recent = FilledArrays.ints(accesses.size(), Accesses.NONE);
     }
 
     void clear() {

@@ -1,8 +1,8 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,8 +28,7 @@ final class AtomicReads {
         this.transactions = lists.transactions;
         this.laterOnly = laterOnly;
         this.expected = new int[transactions.keys()];
-        this.because = new int[transactions.keys()];
-        Arrays.fill(because, ListOrders.NO_STEP);
+        this.because = FilledArrays.ints(transactions.keys(), ListOrders.NO_STEP);
     }
 
     static List<Anomaly> of(ListOrders lists, boolean laterOnly) {

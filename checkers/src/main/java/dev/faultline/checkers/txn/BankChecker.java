@@ -3,7 +3,7 @@ package dev.faultline.checkers.txn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Without them, the time is linear in the size of the history, and quadratic in the number of transfers around the first
  * wrong read.
  */
-public final class BankChecker implements Checker, TellsVacuity {
+public final class BankChecker implements FindingChecker, TellsVacuity {
     private static final int NEARBY_MAX = 2_000;
 
     private final long accounts;
@@ -147,11 +147,6 @@ public final class BankChecker implements Checker, TellsVacuity {
                 + (finalBalances == FinalBalances.Rule.MUST_DECIDE
                         ? ", and the final balances match the transfers"
                         : "");
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param negative the accounts with a negative balance, unless overdrafts are allowed
  * @param missing the accounts that it did not return
  * @param unexpected the accounts that it returned but that do not exist
- * @param books the invariants that it was checked against
  */
 record BankRead(
         Operation operation,
@@ -28,8 +27,7 @@ record BankRead(
         long excess,
         List<String> negative,
         List<@Nullable Object> missing,
-        List<@Nullable Object> unexpected,
-        Books books) {
+        List<@Nullable Object> unexpected) {
     /** Sorts numbered accounts first, and then the others by name. */
     static final Comparator<@Nullable Object> ACCOUNTS = (a, b) -> a instanceof Long first && b instanceof Long second
             ? first.compareTo(second)
@@ -58,8 +56,7 @@ record BankRead(
                 Math.subtractExact(sum, invariants.total()),
                 negative,
                 blank.isEmpty() ? invariants.missing(balances) : blank,
-                invariants.unexpected(balances),
-                invariants);
+                invariants.unexpected(balances));
     }
 
     static long sum(Map<@Nullable Object, Long> balances) {

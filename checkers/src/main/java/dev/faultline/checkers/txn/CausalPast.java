@@ -3,9 +3,9 @@ package dev.faultline.checkers.txn;
 import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import static dev.faultline.checkers.txn.DependencyGraph.WW;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.txn.Isolation.Order;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
@@ -42,8 +42,7 @@ final class CausalPast {
         this.bits = new long[registers.transactions.size()];
         this.pasts = new long[registers.transactions.size()];
         this.writing = new long[registers.transactions.keys()];
-        this.before = new int[registers.transactions.size()];
-        Arrays.fill(before, Registers.NONE);
+        this.before = FilledArrays.ints(registers.transactions.size(), Registers.NONE);
         this.left = stepsMax;
     }
 

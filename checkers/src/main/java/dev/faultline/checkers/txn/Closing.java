@@ -1,5 +1,6 @@
 package dev.faultline.checkers.txn;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
@@ -49,8 +50,7 @@ final class Closing {
     int find() {
         int[] component = graph.components(closed | through);
         int[] order = graph.sorted(through);
-        int[] places = new int[graph.nodes()];
-        Arrays.fill(places, -1);
+        int[] places = FilledArrays.ints(graph.nodes(), -1);
         for (int place = 0; place < order.length; place++) {
             places[order[place]] = place;
         }

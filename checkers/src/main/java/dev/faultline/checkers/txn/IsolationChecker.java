@@ -2,14 +2,13 @@ package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
-import dev.faultline.checkers.verdict.Verdict;
 import java.util.Map;
 
 /** Checks one kind of transaction for one isolation level. */
-abstract class IsolationChecker implements Checker {
+abstract class IsolationChecker implements FindingChecker {
     private final String name;
     private final Isolation level;
 
@@ -34,11 +33,6 @@ abstract class IsolationChecker implements Checker {
     @Override
     public String claim() {
         return level.claim();
-    }
-
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
     }
 
     @Override

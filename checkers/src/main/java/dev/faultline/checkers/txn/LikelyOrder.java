@@ -14,19 +14,10 @@ import java.util.Map;
  * has a start node and a commit node, which the known dependencies connect. These are sorted topologically, preferring
  * the order of completion, and the writers of each list are then ordered by their start nodes. A remaining cycle
  * usually means that two adjacent writers are in the wrong order, so they are swapped.
+ *
+ * @param dependencies the kinds of edge that an rw edge may follow
  */
-final class LikelyOrder {
-    private final ListOrders lists;
-    private final DependencyGraph graph;
-    private final int dependencies;
-
-    /** Prepares the guess. An rw edge may follow the kinds of edge in {@code dependencies}. */
-    LikelyOrder(ListOrders lists, DependencyGraph graph, int dependencies) {
-        this.lists = lists;
-        this.graph = graph;
-        this.dependencies = dependencies;
-    }
-
+record LikelyOrder(ListOrders lists, DependencyGraph graph, int dependencies) {
     /** Returns, for each list, the writers of its unobserved appends in their likely order. */
     Map<Integer, int[]> guess(List<Integer> keys) {
         int[] place = places();

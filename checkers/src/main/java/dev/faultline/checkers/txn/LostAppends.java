@@ -5,8 +5,8 @@ import static dev.faultline.checkers.txn.DependencyGraph.RW;
 
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.txn.Telling.Edge;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -24,8 +24,7 @@ record LostAppends(int count, int unchecked, int append, int read) {
 
     static LostAppends of(ListOrders lists) {
         Transactions transactions = lists.transactions;
-        int[] lastReads = new int[transactions.keys()];
-        Arrays.fill(lastReads, ListOrders.NO_STEP);
+        int[] lastReads = FilledArrays.ints(transactions.keys(), ListOrders.NO_STEP);
         // The last reads observe a prefix of each key's longest read, plus the appends in divergent reads.
         int[] shown = new int[transactions.keys()];
         BitSet alsoShown = new BitSet();

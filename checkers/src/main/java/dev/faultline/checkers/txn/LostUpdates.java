@@ -1,8 +1,8 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -21,8 +21,7 @@ final class LostUpdates {
     private LostUpdates(ListOrders lists) {
         this.lists = lists;
         this.transactions = lists.transactions;
-        this.claims = new int[transactions.keys()];
-        Arrays.fill(claims, ListOrders.NO_STEP);
+        this.claims = FilledArrays.ints(transactions.keys(), ListOrders.NO_STEP);
     }
 
     static List<Anomaly> of(ListOrders lists) {

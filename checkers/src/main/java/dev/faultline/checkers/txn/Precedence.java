@@ -8,38 +8,20 @@ import static dev.faultline.checkers.txn.DependencyGraph.REALTIME;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
-/** Adds process order or real-time order to a graph, with a number of edges linear in the transactions. */
-final class Precedence {
-    private final Edges graph;
-    private final Transactions transactions;
-    private final IntPredicate happened;
-    private final IntUnaryOperator begin;
-    private final IntUnaryOperator end;
-
-    /**
-     * Prepares to add edges to the graph.
-     *
-     * @param happened selects the transactions to order
-     * @param begin maps a transaction to its start node
-     * @param end maps a transaction to its commit node
-     */
-    Precedence(
-            Edges graph,
-            Transactions transactions,
-            IntPredicate happened,
-            IntUnaryOperator begin,
-            IntUnaryOperator end) {
-        this.graph = graph;
-        this.transactions = transactions;
-        this.happened = happened;
-        this.begin = begin;
-        this.end = end;
-    }
-
+/**
+ * Adds process order or real-time order to a graph, with a number of edges linear in the transactions.
+ *
+ * @param happened selects the transactions to order
+ * @param begin maps a transaction to its start node
+ * @param end maps a transaction to its commit node
+ */
+record Precedence(
+        Edges graph, Transactions transactions, IntPredicate happened, IntUnaryOperator begin, IntUnaryOperator end) {
     /** Adds the order {@link DependencyGraph#PROCESS} or {@link DependencyGraph#REALTIME}, or nothing for 0. */
     void add(int order) {
         if (order == PROCESS) {
@@ -86,8 +68,7 @@ final class Precedence {
      * of one process overlap when a coarse clock gave them the same time.
      */
     private void processes(int kind) {
-        int[] last = new int[1 + maxProcess()];
-        Arrays.fill(last, NONE);
+        int[] last = FilledArrays.ints(1 + maxProcess(), NONE);
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             if (!happened.test(transaction)) {
                 continue;
@@ -116,8 +97,7 @@ final class Precedence {
      * Adds real-time order as a chain of auxiliary nodes, each between a group of completions and the next invocation.
      */
     private void time() {
-        int[] ending = new int[lastRank() + 1];
-        Arrays.fill(ending, NONE);
+        int[] ending = FilledArrays.ints(lastRank() + 1, NONE);
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             if (transactions.outcome(transaction) == Outcome.OK && happened.test(transaction)) {
                 ending[transactions.completed(transaction)] = end.applyAsInt(transaction);

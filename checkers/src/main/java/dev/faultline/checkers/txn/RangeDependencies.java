@@ -7,6 +7,7 @@ import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.BinarySearch;
 import dev.faultline.checkers.txn.Isolation.Order;
 import dev.faultline.checkers.txn.RangeSteps.Insert;
 import dev.faultline.checkers.txn.RangeSteps.Query;
@@ -200,17 +201,7 @@ final class RangeDependencies {
         }
 
         private int firstAtLeast(long bound) {
-            int low = 0;
-            int high = attributes.length;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (attributes[middle] < bound) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
+            return BinarySearch.first(attributes.length, at -> attributes[at] >= bound);
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -24,8 +24,7 @@ final class RegisterAnomalies {
     static List<Anomaly> of(Registers registers) {
         RegisterAnomalies anomalies = new RegisterAnomalies(registers);
         Transactions transactions = registers.transactions;
-        int[] last = new int[transactions.keys()];
-        Arrays.fill(last, Registers.NONE);
+        int[] last = FilledArrays.ints(transactions.keys(), Registers.NONE);
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             int first = transactions.first(transaction);
             for (int step = first; step < transactions.first(transaction + 1); step++) {

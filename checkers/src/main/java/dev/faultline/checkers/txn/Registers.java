@@ -3,6 +3,7 @@ package dev.faultline.checkers.txn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
+import dev.faultline.checkers.internal.FilledArrays;
 import java.util.Arrays;
 
 /**
@@ -73,8 +74,7 @@ final class Registers {
         int all = versions + transactions.keys();
         this.versionSteps = Arrays.copyOf(last, all);
         Arrays.fill(versionSteps, versions, all, NONE);
-        this.writers = new int[all];
-        Arrays.fill(writers, NONE);
+        this.writers = FilledArrays.ints(all, NONE);
         this.keys = new int[all];
         for (int transaction = 0; transaction < happened.length; transaction++) {
             for (int i = firstVersions[transaction]; i < firstVersions[transaction + 1]; i++) {
@@ -85,8 +85,7 @@ final class Registers {
         for (int key = 0; key < transactions.keys(); key++) {
             keys[versions + key] = key;
         }
-        this.successors = new int[all];
-        Arrays.fill(successors, NONE);
+        this.successors = FilledArrays.ints(all, NONE);
         int[] shown = new int[count];
         int[] by = new int[count];
         int[] updating = new int[count];
@@ -103,10 +102,8 @@ final class Registers {
      * reveals the other anomalies.
      */
     private int[] initials() {
-        int[] values = new int[transactions.keys()];
-        Arrays.fill(values, transactions.initial());
-        int[] settled = new int[values.length];
-        Arrays.fill(settled, Integer.MAX_VALUE);
+        int[] values = FilledArrays.ints(transactions.keys(), transactions.initial());
+        int[] settled = FilledArrays.ints(values.length, Integer.MAX_VALUE);
         for (int transaction = 0; transaction < happened.length; transaction++) {
             for (int step = transactions.first(transaction); step < transactions.first(transaction + 1); step++) {
                 int key = transactions.key(step);
@@ -130,8 +127,7 @@ final class Registers {
      * @return the number of written versions
      */
     private int writes(int[] begun, int[] last) {
-        int[] latest = new int[transactions.keys()];
-        Arrays.fill(latest, NONE);
+        int[] latest = FilledArrays.ints(transactions.keys(), NONE);
         int versions = 0;
         for (int transaction = 0; transaction < happened.length; transaction++) {
             happened[transaction] = transactions.outcome(transaction) == Outcome.OK;
@@ -170,8 +166,7 @@ final class Registers {
     }
 
     private void reads(int[] begun, int[] shown, int[] by, int[] updating) {
-        int[] own = new int[transactions.keys()];
-        Arrays.fill(own, NONE);
+        int[] own = FilledArrays.ints(transactions.keys(), NONE);
         for (int transaction = 0; transaction < happened.length; transaction++) {
             firstReads[transaction] = size;
             int first = firstVersions[transaction];

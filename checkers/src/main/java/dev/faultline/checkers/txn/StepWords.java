@@ -8,23 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the steps of a transaction, each together with its result. */
-final class StepWords {
+/**
+ * Describes the steps of a transaction, each together with its result.
+ *
+ * @param lists whether the keys hold lists rather than registers
+ */
+record StepWords(Transactions transactions, boolean lists) {
     /** The maximum number of steps to show. */
     private static final int STEPS_MAX = 12;
 
     /** The maximum number of list elements to show. The last ones are shown, because appends happen there. */
     static final int ELEMENTS_MAX = 16;
-
-    private final Transactions transactions;
-
-    /** Whether the keys hold lists rather than registers. */
-    private final boolean lists;
-
-    StepWords(Transactions transactions, boolean lists) {
-        this.transactions = transactions;
-        this.lists = lists;
-    }
 
     /** Formats a transaction like {@code process 0: read x as [], appended 1 to y}. */
     String of(int transaction) {

@@ -4,6 +4,7 @@ import static dev.faultline.checkers.txn.DependencyGraph.RW;
 import static dev.faultline.checkers.txn.DependencyGraph.WR;
 import static dev.faultline.checkers.txn.DependencyGraph.WW;
 
+import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.txn.Isolation.Rule;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,8 +96,7 @@ final class VersionSearch {
     /** Adds all dependencies, if registers were written in this order. The cause of a ww or rw is the version that was replaced. */
     static void addOrder(Registers registers, CommitOrder order, Edges graph) {
         int size = registers.transactions.size();
-        int[] after = new int[registers.writers.length];
-        Arrays.fill(after, Registers.NONE);
+        int[] after = FilledArrays.ints(registers.writers.length, Registers.NONE);
         int[] current = new int[registers.transactions.keys()];
         Arrays.setAll(current, key -> after.length - current.length + key);
         for (int place = 0; place < order.size(); place++) {

@@ -41,7 +41,7 @@ public final class AllAtOnce {
         for (T item : items) {
             FutureTask<R> task = new FutureTask<>(() -> action.apply(item));
             tasks.add(task);
-            Daemons.create("faultline-" + item, task).start();
+            Daemons.start("faultline-" + item, task);
         }
         List<R> results = new ArrayList<>();
         @Nullable RuntimeException failure = null;

@@ -3,8 +3,7 @@ package dev.faultline.harness.hosts;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.internal.Resources;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,10 +48,7 @@ public record HostTools(Path programs, String processor) {
     }
 
     private byte[] read(String program) {
-        try {
-            return Files.readAllBytes(programs.resolve(program));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + programs.resolve(program) + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get(
+                "cannot read " + programs.resolve(program), () -> Files.readAllBytes(programs.resolve(program)));
     }
 }

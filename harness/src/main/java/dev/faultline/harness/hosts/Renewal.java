@@ -20,8 +20,7 @@ final class Renewal {
     /** Uses one thread per host, so that a host that hangs does not delay the others. */
     void begin(List<Host> hosts) {
         for (Host host : hosts) {
-            Daemons.create("faultline-renewal-" + host, () -> renewUntilEnded(host))
-                    .start();
+            Daemons.start("faultline-renewal-" + host, () -> renewUntilEnded(host));
         }
     }
 

@@ -10,4 +10,11 @@ public final class Daemons {
         thread.setDaemon(true);
         return thread;
     }
+
+    /** Returns a thread that runs. */
+    public static Thread start(String name, Runnable task) {
+        Thread thread = create(name, task);
+        thread.start();
+        return thread;
+    }
 }

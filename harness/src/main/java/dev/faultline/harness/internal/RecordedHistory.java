@@ -1,8 +1,6 @@
 package dev.faultline.harness.internal;
 
 import dev.faultline.checkers.history.History;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** Reads the history that a run has recorded, even if the run ended in the middle of a line. */
@@ -10,10 +8,7 @@ public final class RecordedHistory {
     private RecordedHistory() {}
 
     public static History read(Path file) {
-        try {
-            return History.recover(file).history();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get(
+                "cannot read " + file, () -> History.recover(file).history());
     }
 }

@@ -2,7 +2,6 @@ package dev.faultline.harness.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -23,11 +22,7 @@ public final class TextFiles {
     private TextFiles() {}
 
     public static void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-        }
+        UncheckedIo.run("cannot write " + file, () -> Files.writeString(file, text));
     }
 
     /**

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.faultline.harness.internal.DamagedFileException;
 import dev.faultline.harness.internal.JsonMappers;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,14 +35,12 @@ public final class Json {
      */
     public static void write(Path file, Object value) {
         Path half = file.resolveSibling(file.getFileName() + ".part");
-        try {
+        UncheckedIo.run("cannot write " + file, () -> {
             Object whole =
                     value instanceof Record ? Formats.written(MAPPER.valueToTree(value), value.getClass()) : value;
             MAPPER.writeValue(half.toFile(), whole);
             Files.move(half, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.faultline.harness.store;
 
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -58,16 +59,14 @@ public record RunFolder(Path path) {
      * @param test {@code <system>-<workload>}
      */
     public Optional<Path> keptIn(String test) {
-        try {
+        return UncheckedIo.get("cannot find " + path, () -> {
             Path parent = path.toRealPath().getParent();
             if (parent == null || parent.getFileName() == null) {
                 return Optional.empty();
             }
             boolean kept = parent.getFileName().toString().equals(test);
             return kept ? Optional.ofNullable(parent.getParent()) : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot find " + path + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     /** Points {@code latest} at this run, once it is over. */

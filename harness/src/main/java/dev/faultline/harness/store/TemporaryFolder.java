@@ -1,6 +1,7 @@
 package dev.faultline.harness.store;
 
 import dev.faultline.harness.internal.FileTrees;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -46,11 +47,7 @@ public final class TemporaryFolder implements AutoCloseable {
 
     /** A directory that stays when a shutdown begins, for work that goes on after Ctrl-C and then closes it. */
     public static TemporaryFolder createForOrderlyStop(String purpose) {
-        try {
-            return new TemporaryFolder(createLocked(purpose));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot create a temporary directory: " + e.getMessage(), e);
-        }
+        return UncheckedIo.get("cannot create a temporary directory", () -> new TemporaryFolder(createLocked(purpose)));
     }
 
     private void removeAtTheEnd() {

@@ -12,17 +12,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads the setting {@code actions}: the user's own faults and maintenance actions. Reading runs no command. */
-final class DeclaredActions {
+record DeclaredActions(boolean hasLeader, Path directory) {
     private static final List<String> KEYS = List.of(
             "type", "about", "run", "heal", "proof", "stops-node", "expected-logs", "target", "hold", "timeout");
-
-    private final boolean hasLeader;
-    private final Path directory;
-
-    private DeclaredActions(boolean hasLeader, Path directory) {
-        this.hasLeader = hasLeader;
-        this.directory = directory;
-    }
 
     /**
      * The actions of the {@code x-faultline} section.

@@ -7,19 +7,9 @@ import java.util.List;
 import java.util.Objects;
 
 /** Resolves {@code extends}. The base service may be in another file, whose paths are relative to its own directory. */
-final class ExtendedServices {
+record ExtendedServices(Setting services, SourceFiles sources, YamlLoader reading) {
     private static final String EXTENDS = "extends";
     private static final int GENERATIONS_MAX = 20;
-
-    private final Setting services;
-    private final SourceFiles sources;
-    private final YamlLoader reading;
-
-    ExtendedServices(Setting services, SourceFiles sources, YamlLoader reading) {
-        this.services = services;
-        this.sources = sources;
-        this.reading = reading;
-    }
 
     /** The service with all its inherited settings. */
     Setting whole(Setting service) {

@@ -11,26 +11,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads {@code port} and {@code peer-ports} of a group, or of a section without groups. */
-final class GroupPorts {
+/**
+ * Reads {@code port} and {@code peer-ports} of a group, or of a section without groups.
+ *
+ * @param named whether it is an entry of {@code groups}
+ * @param needsPort whether clients or other groups connect to it
+ */
+record GroupPorts(Setting group, List<Service> services, boolean named, boolean needsPort) {
     private static final int PORT_MAX = 65_535;
     private static final String NONE = "none";
-
-    private final Setting group;
-    private final List<Service> services;
-    private final boolean named;
-    private final boolean needsPort;
-
-    /**
-     * @param named whether it is an entry of {@code groups}
-     * @param needsPort whether clients or other groups connect to it
-     */
-    GroupPorts(Setting group, List<Service> services, boolean named, boolean needsPort) {
-        this.group = group;
-        this.services = services;
-        this.named = named;
-        this.needsPort = needsPort;
-    }
 
     /**
      * The ports by service name. They default to the ports that the services publish or expose.

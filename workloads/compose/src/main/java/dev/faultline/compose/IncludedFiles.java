@@ -11,25 +11,15 @@ import java.util.Map;
 /**
  * The files that a file includes. Each is a project of its own, with its directory and its variables. The including file overrides what
  * they declare.
+ *
+ * @param way the chain of includes that has led to this file, for detecting cycles
  */
-final class IncludedFiles {
+record IncludedFiles(SourceFiles sources, YamlLoader reading, List<Path> way) {
     private static final String INCLUDE = "include";
     private static final int DEPTH_MAX = 50;
 
     /** Only these sections are included. Others, such as {@code x-faultline}, apply to their own file alone. */
     private static final List<String> DECLARED = List.of("services", "networks", "volumes", "configs", "secrets");
-
-    private final SourceFiles sources;
-    private final YamlLoader reading;
-
-    /** The chain of includes that has led to this file, for detecting cycles. */
-    private final List<Path> way;
-
-    IncludedFiles(SourceFiles sources, YamlLoader reading, List<Path> way) {
-        this.sources = sources;
-        this.reading = reading;
-        this.way = way;
-    }
 
     /** The file with all that it includes. */
     Setting whole(Setting file) {

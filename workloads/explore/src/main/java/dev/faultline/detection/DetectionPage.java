@@ -8,6 +8,7 @@ import dev.faultline.detection.DetectionRecord.Repair;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.store.VerdictKind;
 import java.util.Collections;
 import java.util.List;
@@ -37,12 +38,11 @@ public final class DetectionPage {
     }
 
     private void draw(Html html) {
-        html.leaf(
-                "p",
+        Prose.note(
+                html,
                 Figures.count(record.nodes()) + " simulated nodes in a gossip cluster, "
-                        + Figures.count(record.minutes()) + " virtual minutes per setting, seed " + record.seed() + ".",
-                "class",
-                "q small");
+                        + Figures.count(record.minutes()) + " virtual minutes per setting, seed " + record.seed()
+                        + ".");
         tradeOffs(html);
         repairs(html);
         formulas(html);

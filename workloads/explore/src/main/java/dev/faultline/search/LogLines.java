@@ -1,5 +1,6 @@
 package dev.faultline.search;
 
+import dev.faultline.harness.internal.FileTrees;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongSet;
 import java.io.BufferedReader;
@@ -8,36 +9,22 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Derives coverage features from the logs of real systems. Lines that differ only in numbers, dates and identifiers are
  * one feature.
+ *
+ * @param logs a directory with a subdirectory for each node
  */
-final class LogLines {
+record LogLines(Path logs) {
     private static final int LINES_MAX = 200_000;
     private static final int CHARS_MAX = 200;
     private static final Pattern VARYING = Pattern.compile("\\b[0-9a-f]{8,}\\b|[0-9]+");
 
-    private final Path logs;
-
-    /** @param logs a directory with a subdirectory for each node */
-    LogLines(Path logs) {
-        this.logs = logs;
-    }
-
     LongSet features() throws IOException {
         LongOpenHashSet features = new LongOpenHashSet();
-        if (!Files.isDirectory(logs)) {
-            return features;
-        }
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(logs)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
-        }
-        for (Path file : files) {
+        for (Path file : FileTrees.files(logs)) {
             // A truncated log may not be valid UTF-8, which this reader tolerates.
             try (BufferedReader in =
                     new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {

@@ -15,19 +15,9 @@ import java.util.List;
  * Mutates schedules from the corpus. With the same seed, a simulated run is identical up to the first changed fault, so
  * it keeps the coverage that it had until then.
  */
-final class Mutations {
+record Mutations(Space space, Corpus corpus, Dice dice) {
     /** Many changes are cheap, because more faults do not make a run longer. */
     private static final int CHANGES_MAX = 16;
-
-    private final Space space;
-    private final Corpus corpus;
-    private final Dice dice;
-
-    Mutations(Space space, Corpus corpus, Dice dice) {
-        this.space = space;
-        this.corpus = corpus;
-        this.dice = dice;
-    }
 
     /** A variant of a run from the corpus. */
     Draft next() {

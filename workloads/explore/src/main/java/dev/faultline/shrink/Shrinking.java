@@ -14,8 +14,11 @@ import java.util.stream.Stream;
  * Delta debugging (Zeller and Hildebrandt, 2002): removes ever smaller chunks for as long as the rest fails. The result
  * is 1-minimal: without any single fault or operation it passes with its own seed and, if it is small, with several
  * others.
+ *
+ * @param retimes whether the faults may be changed and the load lightened, in addition to removals
+ * @param listener receives each improvement
  */
-final class Shrinking {
+record Shrinking(Attempts attempts, Stage stage, boolean retimes, Consumer<Candidate> listener) {
     /** Up to this size, runs are quick enough to try other seeds too. */
     private static final int SMALL = 25;
 
@@ -26,22 +29,6 @@ final class Shrinking {
 
     private static final List<Duration> GAPS =
             Stream.of(50, 200, 1000, 3000).map(Duration::ofMillis).toList();
-
-    private final Attempts attempts;
-    private final Stage stage;
-    private final boolean retimes;
-    private final Consumer<Candidate> listener;
-
-    /**
-     * @param retimes whether the faults may be changed and the load lightened, in addition to removals
-     * @param listener receives each improvement
-     */
-    Shrinking(Attempts attempts, Stage stage, boolean retimes, Consumer<Candidate> listener) {
-        this.attempts = attempts;
-        this.stage = stage;
-        this.retimes = retimes;
-        this.listener = listener;
-    }
 
     /** Shrinks the first candidate that fails; empty if none does. */
     Optional<Candidate> smallest(List<Candidate> beginnings) throws InterruptedException {

@@ -18,19 +18,16 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Shrinks the cluster of a candidate: faults on a single node, fewer clients, and three nodes. */
-final class Stage {
+/**
+ * Shrinks the cluster of a candidate: faults on a single node, fewer clients, and three nodes.
+ *
+ * @param group maps a node count to the number of which the client count must be a multiple
+ */
+record Stage(IntUnaryOperator group) {
     private static final int NODES = 3;
 
     private static final List<List<Integer>> ORDERS = List.of(
             List.of(0, 1, 2), List.of(0, 2, 1), List.of(1, 0, 2), List.of(1, 2, 0), List.of(2, 0, 1), List.of(2, 1, 0));
-
-    private final IntUnaryOperator group;
-
-    /** @param group maps a node count to the number of which the client count must be a multiple */
-    Stage(IntUnaryOperator group) {
-        this.group = group;
-    }
 
     /** The variants in which this fault hits a single node; none if it already does. */
     List<Candidate> onOneNode(Candidate from, int number) {

@@ -2,12 +2,11 @@ package dev.faultline.sweep;
 
 import static dev.faultline.harness.internal.JsonMappers.JSON;
 
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.machines.Packed;
-import java.io.IOException;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,19 +54,11 @@ record Parcel(SweepExecutor.Kept kept, List<Asked> tests, Map<String, byte[]> fi
     /** A worker's result for one test. The zipped directory is empty if the run is not kept. */
     record Answer(byte[] outcome, byte[] folder, double processorSeconds) implements Serializable {
         static Answer of(Outcome outcome, byte[] folder, double processorSeconds) {
-            try {
-                return new Answer(JSON.writeValueAsBytes(outcome), folder, processorSeconds);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return UncheckedIo.get(() -> new Answer(JSON.writeValueAsBytes(outcome), folder, processorSeconds));
         }
 
         Outcome read() {
-            try {
-                return JSON.readValue(outcome, Outcome.class);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return UncheckedIo.get(() -> JSON.readValue(outcome, Outcome.class));
         }
     }
 
@@ -84,11 +75,7 @@ record Parcel(SweepExecutor.Kept kept, List<Asked> tests, Map<String, byte[]> fi
     }
 
     private static byte[] contents(Path path) {
-        try {
-            return Files.readAllBytes(path);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + path + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get("cannot read " + path, () -> Files.readAllBytes(path));
     }
 
     @SuppressWarnings("unchecked") // a worker serializes this type

@@ -1,6 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.harness.internal.FileTrees;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,14 +24,12 @@ final class Scratch implements AutoCloseable {
     Scratch(Path results) {
         this.results = results;
         this.folder = results.resolve(PREFIX + ProcessHandle.current().pid());
-        try {
+        UncheckedIo.run("cannot create " + folder, () -> {
             for (Path left : abandoned(results)) {
                 FileTrees.delete(left);
             }
             Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot create " + folder + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     private static List<Path> abandoned(Path results) throws IOException {
@@ -47,12 +46,10 @@ final class Scratch implements AutoCloseable {
 
     RunFolder folder(String name) {
         Path path = folder.resolve(name);
-        try {
+        return UncheckedIo.get("cannot create " + path, () -> {
             FileTrees.delete(path);
             return new RunFolder(Files.createDirectories(path));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot create " + path + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     /** Moves a run's files to a permanent directory among the results. */
@@ -70,19 +67,11 @@ final class Scratch implements AutoCloseable {
     }
 
     void drop(RunFolder run) {
-        try {
-            FileTrees.delete(run.path());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + run.path() + ": " + e.getMessage(), e);
-        }
+        UncheckedIo.run("cannot remove " + run.path(), () -> FileTrees.delete(run.path()));
     }
 
     @Override
     public void close() {
-        try {
-            FileTrees.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + folder + ": " + e.getMessage(), e);
-        }
+        UncheckedIo.run("cannot remove " + folder, () -> FileTrees.delete(folder));
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.harness.internal.Daemons;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
@@ -147,22 +148,17 @@ public final class SweepElsewhere implements SweepExecutor {
 
     /** A failure in any thread stops the sweep, and is recorded before {@code ended} runs. */
     private Thread daemon(String name, Work work, Runnable ended) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        work.perform();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    } catch (RuntimeException | Error e) {
-                        failure.compareAndSet(null, e);
-                        stop();
-                    } finally {
-                        ended.run();
-                    }
-                },
-                name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Daemons.start(name, () -> {
+            try {
+                work.perform();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException | Error e) {
+                failure.compareAndSet(null, e);
+                stop();
+            } finally {
+                ended.run();
+            }
+        });
     }
 }

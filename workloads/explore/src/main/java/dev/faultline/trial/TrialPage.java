@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.trial.TrialRecord.BugTrial;
 import dev.faultline.trial.TrialRecord.CorrectTrial;
 import dev.faultline.trial.TrialRecord.Failure;
@@ -42,14 +43,12 @@ public final class TrialPage {
         html.open("p", "class", "totals strong")
                 .text(TrialFigures.headline(trial) + ".")
                 .close();
-        html.leaf(
-                "p",
+        Prose.note(
+                html,
                 "Faultline " + Shown.cut(trial.version(), NAME_CHARS) + ", node programs "
                         + Shown.cut(trial.programVersion(), NAME_CHARS) + ", started "
                         + Shown.cut(trial.startedAt(), NAME_CHARS) + ", took " + TrialFigures.duration(trial.seconds())
-                        + " on " + Figures.count(trial.cores(), "core", "cores") + ".",
-                "class",
-                "q small");
+                        + " on " + Figures.count(trial.cores(), "core", "cores") + ".");
         failures(html);
         bugs(html);
         correct(html);

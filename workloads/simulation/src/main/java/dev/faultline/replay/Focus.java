@@ -2,6 +2,7 @@ package dev.faultline.replay;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
@@ -9,8 +10,6 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.Symptoms;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -58,12 +57,9 @@ record Focus(Window window, Optional<Violation> violation, List<StoryRecord.Even
     /** The first death, false check or fatal message among the events of the nodes. */
     static Optional<Focus> onFatalEvent(RunFolder run, VerdictRecord verdict) {
         List<NodeEvent> events = new ArrayList<>();
-        try {
-            if (Files.exists(run.events())) {
-                JsonLines.read(run.events(), NodeEvent.class, events::add);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + run.events() + ": " + e.getMessage(), e);
+        if (Files.exists(run.events())) {
+            UncheckedIo.run(
+                    "cannot read " + run.events(), () -> JsonLines.read(run.events(), NodeEvent.class, events::add));
         }
         List<String> messages = Symptoms.fatalMessages(verdict);
         return events.stream()

@@ -2,6 +2,7 @@ package dev.faultline.replay;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryFormatException;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,11 +43,7 @@ public final class Histories {
 
     /** Whether they are the same, byte for byte. */
     static boolean same(Path one, Path other) {
-        try {
-            return Files.mismatch(one, other) < 0;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot compare " + one + " with " + other + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get("cannot compare " + one + " with " + other, () -> Files.mismatch(one, other) < 0);
     }
 
     /** The first line that differs; empty when all lines are the same. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.internal.Digests;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Version;
 import dev.faultline.harness.run.internal.legacy.ReplayUpgrade;
@@ -17,8 +18,6 @@ import dev.faultline.harness.store.internal.Decision;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.systems.leader.ProgramVersion;
 import dev.faultline.systems.simulated.SimulatedSystem;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -211,10 +210,8 @@ public record ReplayRecord(
     }
 
     private static String sha256(Path file) {
-        try {
-            return HexFormat.of().formatHex(Digests.sha256().digest(Files.readAllBytes(file)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get(
+                "cannot read " + file,
+                () -> HexFormat.of().formatHex(Digests.sha256().digest(Files.readAllBytes(file))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.spark;
 
+import dev.faultline.harness.internal.Daemons;
 import dev.faultline.machines.Machines;
 import dev.faultline.spark.driver.Frames;
 import java.io.BufferedInputStream;
@@ -60,9 +61,7 @@ final class SparkMachines implements Machines {
             machines.close();
             throw new IOException(errorLine(log), e);
         }
-        Thread listener = new Thread(machines::listen, "spark");
-        listener.setDaemon(true);
-        listener.start();
+        Daemons.start("spark", machines::listen);
         return machines;
     }
 

@@ -5,8 +5,8 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.internal.Parts;
-import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The time is linear in the size of the history.
  */
-abstract class AllOrNothing implements Checker {
+abstract class AllOrNothing implements FindingChecker {
     private final String function;
     private final String noun;
     private final String unfinishedField;
@@ -74,13 +74,8 @@ abstract class AllOrNothing implements Checker {
     abstract Optional<String> vacuity(Collection<Change> changes);
 
     @Override
-    public final Verdict check(History history) {
-        return find(history).verdict();
-    }
-
-    @Override
     public final Finding find(History history) {
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Map<Long, Change> changes = new LinkedHashMap<>();
             List<Operation> reads = new ArrayList<>();
             for (Operation operation : history.operations()) {
@@ -91,9 +86,7 @@ abstract class AllOrNothing implements Checker {
                 }
             }
             return new Finding(name(), new Judging(changes, reads).verdict(), details(changes.values()));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     private void add(Operation operation, Map<Long, Change> changes) {

@@ -46,7 +46,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
     public Finding find(History history) {
         List<Operation> changes = new ArrayList<>();
         List<Operation> comparisons = new ArrayList<>();
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             for (Operation operation : history.operations()) {
                 switch (operation.function()) {
                     case "write", "delete" -> changes.add(operation);
@@ -65,9 +65,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
                     ? always(answered, wrong, changes)
                     : eventually(FinalReads.of(changes, comparisons), changes);
             return new Finding(name(), verdict, details);
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     private static Verdict always(List<Operation> answered, List<Operation> wrong, List<Operation> changes) {

@@ -15,16 +15,15 @@ import java.util.Map;
  * Finds the {@linkplain Writes cuts} at which the transfers can have changed the balances by given amounts. It goes from
  * the highest cut down. At each, the transfers below the cut are certain, and some subset of the open ones has to explain
  * the rest.
+ *
+ * @param changes by account, the restored balance minus the initial one
+ * @param horizon transfers that were invoked later than this are not in the state
  */
-final class CutSearch {
+record CutSearch(Writes writes, List<Long> changes, long horizon) {
     /** Transfers that cancel each other give neighbouring cuts the same balances. Matches further apart prove nothing. */
     static final int SPREAD_MAX = 25;
 
     private static final long STEPS_PER_CUT = 2_000_000;
-
-    private final Writes writes;
-    private final List<Long> changes;
-    private final long horizon;
 
     /**
      * @param highest the highest cut that may match; -1 if none does
@@ -34,16 +33,6 @@ final class CutSearch {
     record Result(int highest, boolean certain, boolean ambiguous) {}
 
     private record Open(long invokedAt, Move move) {}
-
-    /**
-     * @param changes by account, the restored balance minus the initial one
-     * @param horizon transfers that were invoked later than this are not in the state
-     */
-    CutSearch(Writes writes, List<Long> changes, long horizon) {
-        this.writes = writes;
-        this.changes = changes;
-        this.horizon = horizon;
-    }
 
     Result search() {
         List<Operation> acknowledged = writes.acknowledged();

@@ -2,14 +2,12 @@ package dev.faultline.checkers.internal.cache;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Moment;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -58,11 +56,7 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
 
     @Override
     public Finding find(History history) {
-        try {
-            return decide(history, Access.byKey(history));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        return FindingChecker.unlessMalformed(name(), () -> decide(history, Access.byKey(history)));
     }
 
     private Finding decide(History history, Collection<List<Access>> keys) {

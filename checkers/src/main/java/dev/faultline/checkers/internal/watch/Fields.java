@@ -4,13 +4,13 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.Parts;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the parts of one operation's value, and throws {@link MalformedOperation} if a part has the wrong shape. */
 record Fields(Operation operation) {
-    private static final int SHOWN_MAX = 60;
 
     /** The entry of the operation's value, which must be a map. Histories in JSON have strings as keys. */
     @Nullable
@@ -71,8 +71,7 @@ record Fields(Operation operation) {
     }
 
     MalformedOperation expected(String what, @Nullable Object found) {
-        String text = Edn.print(found);
         return new MalformedOperation(Violation.who(operation) + " " + Edn.print(operation.function()) + ": expected "
-                + what + ", not " + (text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text));
+                + what + ", not " + Parts.shown(found));
     }
 }

@@ -1,9 +1,8 @@
 package dev.faultline.checkers.internal.watch;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
  *
  * <p>Revisions order all changes, so no search is needed: the time is O(n log n) in the number of events and returned keys.
  */
-public final class WatchChecker implements Checker {
+public final class WatchChecker implements FindingChecker {
     private static final Set<String> FUNCTIONS = Set.of("write", "read", "watch", "poll", "compact");
 
     @Override
@@ -47,23 +46,16 @@ public final class WatchChecker implements Checker {
         return "agree on all revisions, and every watch delivered its changes in order, once and without a gap";
     }
 
-    @Override
-    public Verdict check(History history) {
-        return find(history).verdict();
-    }
-
     /** The details of a violation count the results that break each guarantee. */
     @Override
     public Finding find(History history) {
         List<Violation> violations = new ArrayList<>();
-        try {
+        return FindingChecker.unlessMalformed(name(), () -> {
             Verdict verdict = check(List.copyOf(history.operations()), violations);
             Map<String, Long> broken = violations.stream()
                     .collect(Collectors.groupingBy(Violation::guarantee, TreeMap::new, Collectors.counting()));
             return new Finding(name(), verdict, broken.isEmpty() ? Map.of() : Map.of("anomalies", broken));
-        } catch (MalformedOperation e) {
-            return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
-        }
+        });
     }
 
     private static Verdict check(List<Operation> operations, List<Violation> violations) {

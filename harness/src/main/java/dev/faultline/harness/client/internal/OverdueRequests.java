@@ -38,7 +38,7 @@ public final class OverdueRequests implements AutoCloseable {
             return;
         }
         open.put(hangUp, server);
-        Daemons.create("overdue request", () -> await(awaitReply, hangUp)).start();
+        Daemons.start("overdue request", () -> await(awaitReply, hangUp));
     }
 
     private void await(Callable<?> awaitReply, Runnable hangUp) {

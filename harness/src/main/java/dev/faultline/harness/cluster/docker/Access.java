@@ -1,7 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.Arrays;
@@ -53,10 +52,6 @@ enum Access {
      * otherwise belong to an unrelated host.
      */
     static boolean isHere(String gateway) {
-        try {
-            return NetworkInterface.getByInetAddress(InetAddress.getByName(gateway)) != null;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> NetworkInterface.getByInetAddress(InetAddress.getByName(gateway)) != null);
     }
 }

@@ -19,25 +19,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Starts a test container to detect how this machine can reach a network on which it has no address yet. */
-final class AccessTrial {
+record AccessTrial(DockerClient client, Images images, Map<String, String> labels, Clock clock) {
     private static final int API_PORT = 8474;
     /** Some virtual machines look for new ports only every few seconds, and forward none before. */
     private static final Duration TIMEOUT = Timeouts.seconds(20);
 
     private static final int ANSWER_MILLIS_MAX = 5_000;
     private static final Duration POLL = Duration.ofMillis(50);
-
-    private final DockerClient client;
-    private final Images images;
-    private final Map<String, String> labels;
-    private final Clock clock;
-
-    AccessTrial(DockerClient client, Images images, Map<String, String> labels, Clock clock) {
-        this.client = client;
-        this.images = images;
-        this.labels = labels;
-        this.clock = clock;
-    }
 
     /**
      * Some container runtimes attach this machine to a network only when its first container starts. Others never do,

@@ -68,7 +68,7 @@ final class ContainerCommand {
                 LOG.warn("after a restart, {}", e.getMessage());
             }
         };
-        Daemons.create("post_start of " + service, all).start();
+        Daemons.start("post_start of " + service, all);
     }
 
     private static Shell.Result run(DockerClient client, ExecCreateCmd command, Duration timeout, String name) {

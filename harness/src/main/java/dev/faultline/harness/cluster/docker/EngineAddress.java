@@ -109,7 +109,7 @@ record EngineAddress(URI uri, Optional<Path> keys) {
     private Optional<String> version(String path, Pattern pattern) {
         // Use a thread, because a channel has no timeout and the listener may never respond.
         FutureTask<String> answer = new FutureTask<>(() -> get(path));
-        Daemons.create("faultline-engine-ping", answer).start();
+        Daemons.start("faultline-engine-ping", answer);
         try {
             Matcher version = pattern.matcher(answer.get(SECONDS_MAX, TimeUnit.SECONDS));
             return version.find() ? Optional.of(version.group(1) + "." + version.group(2)) : Optional.empty();

@@ -1,7 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +16,7 @@ final class HostRoutes {
         if (!Files.exists(TABLE)) {
             return List.of();
         }
-        try {
-            return parse(Files.readAllLines(TABLE));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> parse(Files.readAllLines(TABLE)));
     }
 
     /** The default route, which leads everywhere, is left out. */

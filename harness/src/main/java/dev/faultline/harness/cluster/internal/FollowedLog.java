@@ -6,8 +6,7 @@ import com.github.dockerjava.api.command.LogContainerCmd;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.faultline.harness.internal.LineSplitter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
@@ -65,12 +64,8 @@ public final class FollowedLog {
     }
 
     public synchronized void detach() {
-        try {
-            if (output != null) {
-                output.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (output != null) {
+            UncheckedIo.run(output::close);
         }
     }
 

@@ -11,26 +11,20 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the consistency levels that the clients of one run requested. */
-public final class LevelComparison {
+/**
+ * Compares the consistency levels that the clients of one run requested.
+ *
+ * @param reads functions that change nothing
+ * @param answers errors that are normal replies from a serving node
+ * @param models returns the model that a level's reads satisfy or violate, or null if that was not checked
+ */
+public record LevelComparison(
+        Set<String> reads, Set<String> answers, AskedLevels levels, Function<String, @Nullable String> models) {
     private static final long HIGHEST_NANOS = 3_600_000_000_000L;
 
-    private final Set<String> reads;
-    private final Set<String> answers;
-    private final AskedLevels levels;
-    private final Function<String, @Nullable String> models;
-
-    /**
-     * @param reads functions that change nothing
-     * @param answers errors that are normal replies from a serving node
-     * @param models returns the model that a level's reads satisfy or violate, or null if that was not checked
-     */
-    public LevelComparison(
-            Set<String> reads, Set<String> answers, AskedLevels levels, Function<String, @Nullable String> models) {
-        this.reads = Set.copyOf(reads);
-        this.answers = Set.copyOf(answers);
-        this.levels = levels;
-        this.models = models;
+    public LevelComparison {
+        reads = Set.copyOf(reads);
+        answers = Set.copyOf(answers);
     }
 
     /** Returns one entry per level, or none if all clients used the same options. */

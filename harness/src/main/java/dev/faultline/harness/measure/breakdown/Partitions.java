@@ -21,17 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the operations on each side of a partition, by function and consistency level, and measures how soon the
  * replicas converged afterwards.
+ *
+ * @param answers errors that are normal replies from a serving node
  */
-public final class Partitions {
-    private final Set<String> answers;
-    private final AskedLevels levels;
-
-    /**
-     * @param answers errors that are normal replies from a serving node
-     */
-    public Partitions(Set<String> answers, AskedLevels levels) {
-        this.answers = Set.copyOf(answers);
-        this.levels = levels;
+public record Partitions(Set<String> answers, AskedLevels levels) {
+    public Partitions {
+        answers = Set.copyOf(answers);
     }
 
     /** Returns one entry for each proved fault that split the nodes into sides. */

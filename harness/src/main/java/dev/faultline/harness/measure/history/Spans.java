@@ -1,5 +1,6 @@
 package dev.faultline.harness.measure.history;
 
+import dev.faultline.checkers.internal.BinarySearch;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
@@ -38,16 +39,6 @@ final class Spans {
     }
 
     private int first(IntPredicate reached) {
-        int low = 0;
-        int high = latest.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (reached.test(middle)) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return BinarySearch.first(latest.length, reached);
     }
 }

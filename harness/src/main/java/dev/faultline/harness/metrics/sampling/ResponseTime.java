@@ -13,19 +13,7 @@ import java.util.function.LongSupplier;
  * Measures how long a node's readiness check takes to succeed or fail. For etcd, the check is a request on the client
  * link.
  */
-public final class ResponseTime implements Runnable {
-    private final Node node;
-    private final SystemUnderTest system;
-    private final JsonLines out;
-    private final LongSupplier now;
-
-    public ResponseTime(Node node, SystemUnderTest system, JsonLines out, LongSupplier now) {
-        this.node = node;
-        this.system = system;
-        this.out = out;
-        this.now = now;
-    }
-
+public record ResponseTime(Node node, SystemUnderTest system, JsonLines out, LongSupplier now) implements Runnable {
     @Override
     public void run() {
         long start = now.getAsLong();

@@ -3,6 +3,8 @@ package dev.faultline.harness.report.alert;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.OfFault;
 import dev.faultline.harness.store.internal.AlertFigures.Raised;
@@ -21,7 +23,7 @@ public record AlertBlock(AlertFigures figures) {
         list(html, "Warnings before the run", figures.prometheus().warnings());
         List<List<String>> rows = new ArrayList<>();
         figures.faults().forEach(fault -> rows.addAll(rows(fault)));
-        table(html, List.of("fault", "alert", "fired after", "cleared"), rows);
+        table(html, rows, "fault", "alert", "#fired after", "#cleared");
         list(html, "Fired before the first fault, and so ignored by objectives", figures.early());
         list(
                 html,
@@ -31,10 +33,9 @@ public record AlertBlock(AlertFigures figures) {
                         .map(gap -> Figures.range(Math.max(0, gap.from()), gap.to()) + ": " + gap.why())
                         .toList());
         html.leaf("h3", "Rules", "class", "gap-t");
-        table(
-                html,
-                List.of("alert", "expression", "for", "evaluated every"),
-                figures.prometheus().alertRules().stream().map(AlertBlock::row).toList());
+        List<List<String>> rules =
+                figures.prometheus().alertRules().stream().map(AlertBlock::row).toList();
+        table(html, rules, "alert", "expression", "#for", "#evaluated every");
         html.close();
     }
 
@@ -75,30 +76,21 @@ public record AlertBlock(AlertFigures figures) {
         }
     }
 
-    /** The first two columns are text, and the others are times. */
-    private static void table(Html html, List<String> heads, List<List<String>> rows) {
+    private static void table(Html html, List<List<String>> rows, String... columns) {
         if (rows.isEmpty()) {
             return;
         }
-        html.open("table", "class", "stackable").open("thead").open("tr");
-        for (int i = 0; i < heads.size(); i++) {
-            html.leaf("th", heads.get(i), "class", i < 2 ? "" : "n");
-        }
-        html.close().close().open("tbody");
+        Table table = Table.stackable(html, columns);
         for (List<String> row : rows.subList(0, Math.min(ROWS_MAX, rows.size()))) {
-            html.open("tr");
-            for (int i = 0; i < heads.size(); i++) {
-                html.leaf("td", Shown.cut(row.get(i), CELL_CHARS), "class", i < 2 ? "" : "n", "data-l", heads.get(i));
-            }
-            html.close();
+            row.stream().map(cell -> Shown.cut(cell, CELL_CHARS)).forEach(table.row()::cell);
         }
-        html.close().close();
+        table.close();
         more(html, rows.size());
     }
 
     private static void more(Html html, int count) {
         if (count > ROWS_MAX) {
-            html.leaf("p", "The other " + Figures.count(count - ROWS_MAX) + " are in alerts.json.", "class", "q small");
+            Prose.note(html, "The other " + Figures.count(count - ROWS_MAX) + " are in alerts.json.");
         }
     }
 }

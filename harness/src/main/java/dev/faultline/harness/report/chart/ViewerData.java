@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.chart;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.RunData;
@@ -12,7 +12,6 @@ import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.internal.ReplyLog;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,14 +108,10 @@ public final class ViewerData {
 
     /** Escapes the characters that could close a script element. */
     static String json(Object value) {
-        try {
-            return RunReader.JSON
-                    .writeValueAsString(value)
-                    .replace("<", "\\u003c")
-                    .replace(">", "\\u003e")
-                    .replace("&", "\\u0026");
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> RunReader.JSON
+                .writeValueAsString(value)
+                .replace("<", "\\u003c")
+                .replace(">", "\\u003e")
+                .replace("&", "\\u0026"));
     }
 }

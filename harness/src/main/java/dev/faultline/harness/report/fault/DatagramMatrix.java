@@ -2,6 +2,7 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.ArrayList;
@@ -10,20 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the probe datagrams received and sent on every directed link, which reveals the direction of a partition. */
-final class DatagramMatrix {
+/**
+ * Shows the probe datagrams received and sent on every directed link, which reveals the direction of a partition.
+ *
+ * @param datagrams from {@code "n1->n2"} to {@code {before: [arrived, sent], during: [...], after: [...]}}
+ */
+record DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, RunData run) {
     private static final int NODES_MAX = 16;
-
-    private final FaultsRecord.Window fault;
-    private final Map<?, ?> datagrams;
-    private final RunData run;
-
-    /** @param datagrams from {@code "n1->n2"} to {@code {before: [arrived, sent], during: [...], after: [...]}} */
-    DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, RunData run) {
-        this.run = run;
-        this.fault = fault;
-        this.datagrams = datagrams;
-    }
 
     void draw(Html html) {
         List<String> nodes = nodes();
@@ -33,7 +27,7 @@ final class DatagramMatrix {
             if (whole == null) {
                 matrix(html, phase, "Probe packets received / sent " + phase + " the fault", nodes);
             } else {
-                html.leaf("p", whole, "class", "q small");
+                Prose.note(html, whole);
             }
         }
     }

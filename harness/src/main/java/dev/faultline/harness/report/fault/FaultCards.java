@@ -4,6 +4,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord;
@@ -11,17 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A card for each fault: what it did, how clients fared, and the measurements that prove it. */
-public final class FaultCards {
+public record FaultCards(RunData run, List<FaultSpan> faults) {
     private static final int FAULTS_MAX = 60;
     private static final int LATER_UNPROVED_MAX = 10;
-
-    private final RunData run;
-    private final List<FaultSpan> faults;
-
-    public FaultCards(RunData run, List<FaultSpan> faults) {
-        this.run = run;
-        this.faults = faults;
-    }
 
     public void draw(Html html) {
         html.open("section", "id", "faults").leaf("h2", "Faults, and the proof that each took effect");
@@ -55,11 +48,10 @@ public final class FaultCards {
         ProofMeasurements measurements = new ProofMeasurements(run);
         shown.forEach(span -> card(html, span, measurements));
         if (faults.size() > FAULTS_MAX) {
-            html.leaf(
-                    "p",
-                    "Showing " + Figures.ratio(shown.size(), faults.size()) + " faults; the others are in faults.json.",
-                    "class",
-                    "q small");
+            Prose.note(
+                    html,
+                    "Showing " + Figures.ratio(shown.size(), faults.size())
+                            + " faults; the others are in faults.json.");
         }
         new SegmentTable(faults, run.names()).draw(html);
 

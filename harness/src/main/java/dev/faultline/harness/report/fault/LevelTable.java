@@ -3,6 +3,8 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.FaultFigures.Replies;
@@ -15,6 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Compares consistency levels, if the clients of one run requested different ones. */
 public final class LevelTable {
     private static final int LEVELS_MAX = 20;
+    private static final List<String> COLUMNS = List.of(
+            "level",
+            "#availability",
+            "#reads served",
+            "#read p99",
+            "#writes served",
+            "#write p99",
+            "consistency of reads");
 
     private final List<LevelFigures> levels;
 
@@ -35,24 +45,15 @@ public final class LevelTable {
             return;
         }
         html.leaf("h3", "Results by consistency level, for the whole run");
-        html.open("table", "class", "stackable").open("thead").open("tr").leaf("th", "level");
-        for (String column : List.of("availability", "reads served", "read p99", "writes served", "write p99")) {
-            html.leaf("th", column, "class", "n");
-        }
-        if (checked) {
-            html.leaf("th", "consistency of reads");
-        }
-        html.close().close().open("tbody");
-        levels.stream().limit(LEVELS_MAX).forEach(level -> row(html, level));
-        html.close().close();
-        html.leaf(
-                "p",
+        Table table = new Table(html, "stackable", checked ? COLUMNS : COLUMNS.subList(0, COLUMNS.size() - 1));
+        levels.stream().limit(LEVELS_MAX).forEach(level -> row(table, level));
+        table.close();
+        Prose.note(
+                html,
                 "Each client used one consistency level for the whole run. Availability is the share of time in which clients were served within the --slow-after limit (normally 1 s); p99 is the 99th percentile latency of successful operations."
                         + (checked
                                 ? " The reads of each level are checked against all writes, ignoring the reads of other levels."
-                                : ""),
-                "class",
-                "q small");
+                                : ""));
     }
 
     /** Among the facts about the run: {@code ONE: not regular}. */
@@ -73,25 +74,17 @@ public final class LevelTable {
         }
     }
 
-    private void row(Html html, LevelFigures level) {
-        html.open("tr")
-                .open("td", "data-l", "level")
-                .leaf("b", Shown.cut(level.level(), 40))
-                .close();
-        cell(html, "availability", Figures.percent(availability.get(level.level())));
-        cell(html, "reads served", served(level.reads()));
-        cell(html, "read p99", millis(level.readMillis()));
-        cell(html, "writes served", served(level.mutations()));
-        cell(html, "write p99", millis(level.mutationMillis()));
+    private void row(Table table, LevelFigures level) {
+        table.row().title(Shown.cut(level.level(), 40));
+        table.cell(Figures.percent(availability.get(level.level())));
+        table.cell(served(level.reads()));
+        table.cell(millis(level.readMillis()));
+        table.cell(served(level.mutations()));
+        table.cell(millis(level.mutationMillis()));
         if (checked) {
             String model = level.model() == null ? Figures.DASH : Shown.cut(level.model(), 60);
-            html.leaf("td", model, "class", model.startsWith("not ") ? "bad" : "", "data-l", "consistency of reads");
+            table.cell(model, model.startsWith("not ") ? "bad" : "");
         }
-        html.close();
-    }
-
-    private static void cell(Html html, String column, String text) {
-        html.leaf("td", text, "class", "n", "data-l", column);
     }
 
     private static String served(Replies replies) {

@@ -4,6 +4,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.LoadFigures;
 import dev.faultline.harness.store.LoadFigures.Takeover;
@@ -12,20 +14,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Shows how evenly the nodes shared the submitted tasks, and how soon a failed node's tasks were taken over. */
-public final class LoadBlock {
+public record LoadBlock(RunData run, List<FaultSpan> faults, LoadFigures load) {
     private static final int NODES_MAX = 100;
     private static final int TAKEOVERS_MAX = 60;
     private static final int NODE_CHARS = 20;
-
-    private final RunData run;
-    private final List<FaultSpan> faults;
-    private final LoadFigures load;
-
-    public LoadBlock(RunData run, List<FaultSpan> faults, LoadFigures load) {
-        this.run = run;
-        this.faults = faults;
-        this.load = load;
-    }
 
     public void draw(Html html) {
         html.open("section", "id", "load").leaf("h2", "How the nodes shared the work");
@@ -56,12 +48,7 @@ public final class LoadBlock {
     private void shares(Html html) {
         long max = load.done().values().stream().mapToLong(tasks -> tasks).max().orElse(0);
         long all = load.done().values().stream().mapToLong(tasks -> tasks).sum();
-        html.open("table", "class", "ld").open("thead").open("tr").leaf("th", "node");
-        html.leaf("th", "tasks done", "class", "n")
-                .leaf("th", "share")
-                .close()
-                .close()
-                .open("tbody");
+        Table table = new Table(html, "ld", List.of("node", "#tasks done", "share"));
         load.done().entrySet().stream().limit(NODES_MAX).forEach(each -> {
             html.open("tr").leaf("td", run.name(each.getKey(), NODE_CHARS));
             html.leaf("td", Figures.ratio(each.getValue(), all), "class", "n").open("td", "aria-hidden", "true");
@@ -70,7 +57,7 @@ public final class LoadBlock {
                     .close()
                     .close();
         });
-        html.close().close();
+        table.close();
     }
 
     private void takeovers(Html html) {
@@ -78,45 +65,30 @@ public final class LoadBlock {
             return;
         }
         html.leaf("h3", "Tasks taken over from nodes affected by a fault", "class", "gap-t");
-        html.open("table", "class", "stackable")
-                .open("thead")
-                .open("tr")
-                .leaf("th", "fault")
-                .leaf("th", "node");
-        html.leaf("th", "tasks taken over", "class", "n").leaf("th", "first takeover after", "class", "n");
-        html.leaf("th", "last takeover after", "class", "n").close().close().open("tbody");
-        load.takeovers().stream().limit(TAKEOVERS_MAX).forEach(taken -> row(html, taken));
-        html.close().close();
-        html.leaf(
-                "p",
+        Table.stackable(html, "fault", "node", "#tasks taken over", "#first takeover after", "#last takeover after")
+                .fill(load.takeovers().stream().limit(TAKEOVERS_MAX).map(this::row));
+        Prose.note(
+                html,
                 "Each duration in the table counts from the moment when the fault took effect. Measuring stops at the next fault. A dash means that the node had no unfinished task or was still reachable."
                         + (load.takeovers().size() > TAKEOVERS_MAX
                                 ? " Showing "
                                         + Figures.ratio(
                                                 TAKEOVERS_MAX, load.takeovers().size()) + "."
-                                : ""),
-                "class",
-                "q small");
+                                : ""));
     }
 
-    private void row(Html html, Takeover taken) {
+    private List<String> row(Takeover taken) {
         String title = faults.stream()
                 .filter(fault -> fault.fault().name().equals(taken.fault()))
                 .map(FaultSpan::title)
                 .findFirst()
                 .orElse(taken.fault());
-        html.open("tr").leaf("td", Shown.cut(title, 100), "data-l", "fault");
-        html.leaf("td", run.name(taken.node(), NODE_CHARS), "data-l", "node");
-        html.leaf(
-                "td",
+        return List.of(
+                Shown.cut(title, 100),
+                run.name(taken.node(), NODE_CHARS),
                 taken.tasks() == 0 ? Figures.DASH : Figures.count(taken.tasks()),
-                "class",
-                "n",
-                "data-l",
-                "tasks taken over");
-        html.leaf("td", after(taken.first()), "class", "n", "data-l", "first takeover after");
-        html.leaf("td", after(taken.last()), "class", "n", "data-l", "last takeover after");
-        html.close();
+                after(taken.first()),
+                after(taken.last()));
     }
 
     private static String after(@Nullable Long nanos) {

@@ -2,47 +2,35 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import java.util.List;
 
 /** Lists the objectives with their measured values. */
-public final class ObjectiveTable {
+public record ObjectiveTable(RunData run) {
     private static final int ROWS_MAX = 20;
     private static final int SENTENCE_CHARS = 300;
-
-    private final RunData run;
-
-    public ObjectiveTable(RunData run) {
-        this.run = run;
-    }
 
     public void draw(Html html) {
         List<Outcome> objectives = run.metrics().objectives();
         if (objectives.isEmpty()) {
-            html.leaf("p", "No objectives were set for this run.", "class", "q small");
+            Prose.note(html, "No objectives were set for this run.");
             return;
         }
         html.leaf("h3", "Objectives");
-        html.open("table", "class", "stackable").open("thead").open("tr");
-        html.leaf("th", "objective")
-                .leaf("th", "measured", "class", "n")
-                .leaf("th", "explanation")
-                .leaf("th", "verdict");
-        html.close().close().open("tbody");
+        Table table = Table.stackable(html, "objective", "#measured", "explanation", "verdict");
         for (Outcome objective : objectives.subList(0, Math.min(ROWS_MAX, objectives.size()))) {
             VerdictSign sign = VerdictSign.of(objective.verdict());
-            html.open("tr")
-                    .open("td", "data-l", "objective")
-                    .leaf("b", Shown.value(objective.objective()))
-                    .close();
-            html.leaf("td", measured(objective), "class", "n", "data-l", "measured");
-            html.leaf("td", describe(objective), "data-l", "explanation");
-            html.leaf("td", sign.glyph() + " " + word(sign), "class", sign.cssClass(), "data-l", "verdict")
-                    .close();
+            table.row()
+                    .title(Shown.value(objective.objective()))
+                    .cell(measured(objective))
+                    .cell(describe(objective))
+                    .cell(sign.glyph() + " " + word(sign), sign.cssClass());
         }
-        html.close().close();
+        table.close();
     }
 
     /** Among the facts about the run: {@code ✓ recovery<10s: 1.20 s}. */

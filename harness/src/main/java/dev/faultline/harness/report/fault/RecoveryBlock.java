@@ -4,6 +4,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Failover;
@@ -11,6 +13,7 @@ import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.internal.Episode;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -22,21 +25,21 @@ import org.jspecify.annotations.Nullable;
 public final class RecoveryBlock {
     private static final int FAULTS_MAX = 40;
     private static final int WORST = 5;
-    private static final int LEADER = 2;
+    private static final String LEADER = "#new leader";
     private static final String NOT_MEASURED = "not measured";
     private static final List<String> COLUMNS = List.of(
             "fault",
-            "detected",
-            "new leader",
-            "first write",
-            "recovery time (RTO)",
-            "recovered after heal",
-            "longest outage",
-            "availability",
-            "refused",
-            "unknown outcome",
-            "failed requests",
-            "lost writes");
+            "#detected",
+            LEADER,
+            "#first write",
+            "#recovery time (RTO)",
+            "#recovered after heal",
+            "#longest outage",
+            "#availability",
+            "#refused",
+            "#unknown outcome",
+            "#failed requests",
+            "#lost writes");
 
     private final RunData run;
     private final List<FaultSpan> faults;
@@ -93,37 +96,21 @@ public final class RecoveryBlock {
     }
 
     private void table(Html html) {
-        html.open("table", "class", "stackable").open("thead").open("tr");
-        for (int column = 0; column < COLUMNS.size(); column++) {
-            if (column != LEADER || led) {
-                html.leaf("th", COLUMNS.get(column), "class", column == 0 ? "" : "n");
-            }
-        }
-        html.close().close().open("tbody");
+        List<String> columns =
+                COLUMNS.stream().filter(column -> led || !column.equals(LEADER)).toList();
+        Table table = new Table(html, "stackable", columns);
         for (Episode episode : shown()) {
-            html.open(
-                            "tr",
-                            "data-faults",
-                            episode.faults().stream()
-                                    .map(FaultsRecord.Window::name)
-                                    .collect(Collectors.joining(" ")))
-                    .open("td", "data-l", "fault")
-                    .leaf("b", Shown.cut(episode.label() + " " + episode.summary(), 100))
-                    .close();
+            String names =
+                    episode.faults().stream().map(FaultsRecord.Window::name).collect(Collectors.joining(" "));
+            table.row("data-faults", names).title(Shown.cut(episode.label() + " " + episode.summary(), 100));
             FaultFigures figures = run.metrics().of(episode.first().name());
             if (figures == null) {
-                for (int column = 1; column < COLUMNS.size(); column++) {
-                    if (column != LEADER || led) {
-                        cell(html, column, NOT_MEASURED);
-                    }
-                }
+                Collections.nCopies(columns.size() - 1, NOT_MEASURED).forEach(table::cell);
             } else {
-                row(html, figures);
+                row(table, figures);
             }
-            html.close();
         }
-        html.close().close();
-        terms(html);
+        terms(table.close());
     }
 
     /** Selects the first episodes, and later ones with the most lost writes or the longest outages. */
@@ -142,26 +129,25 @@ public final class RecoveryBlock {
                 .toList();
     }
 
-    private void row(Html html, FaultFigures figures) {
+    private void row(Table table, FaultFigures figures) {
         boolean fromHeal = figures.from() != null && figures.from() != figures.stoodAt();
         String since = fromHeal ? " from heal" : "";
-        cell(html, 1, orElse(figures.detection(), Figures.DASH));
+        table.cell(orElse(figures.detection(), Figures.DASH));
         if (led) {
-            cell(html, LEADER, leader(figures.failover()));
+            table.cell(leader(figures.failover()));
         }
-        cell(html, 3, orElse(figures.firstSuccess(), "not seen") + (figures.firstSuccess() == null ? "" : since));
+        table.cell(orElse(figures.firstSuccess(), "not seen") + (figures.firstSuccess() == null ? "" : since));
         boolean rtoFromHeal = figures.rto().nanos() != null && figures.rto().equals(figures.recovery());
-        cell(html, 4, recovered(figures.rto()) + (rtoFromHeal ? since : ""));
-        cell(html, 5, recovered(figures.afterHeal()));
-        cell(html, 6, (figures.outageOpen() ? "at least " : "") + Figures.duration(figures.outage()));
-        cell(html, 7, Figures.percent(figures.availability()));
-        cell(html, 8, Figures.count(figures.inWindow().refused()));
-        cell(html, 9, Figures.count(figures.inWindow().indeterminate()));
+        table.cell(recovered(figures.rto()) + (rtoFromHeal ? since : ""));
+        table.cell(recovered(figures.afterHeal()));
+        table.cell((figures.outageOpen() ? "at least " : "") + Figures.duration(figures.outage()));
+        table.cell(Figures.percent(figures.availability()));
+        table.cell(Figures.count(figures.inWindow().refused()));
+        table.cell(Figures.count(figures.inWindow().indeterminate()));
         Long failed = figures.failedRequests();
-        cell(html, 10, failed == null ? NOT_MEASURED : Figures.count(failed));
+        table.cell(failed == null ? NOT_MEASURED : Figures.count(failed));
         Loss loss = figures.loss();
-        html.leaf(
-                "td", lost(loss), "class", loss != null && loss.lost() > 0 ? "n bad" : "n", "data-l", COLUMNS.get(11));
+        table.cell(lost(loss), loss != null && loss.lost() > 0 ? "bad" : "");
     }
 
     private static String orElse(@Nullable Long nanos, String otherwise) {
@@ -196,35 +182,25 @@ public final class RecoveryBlock {
                 + (loss.lost() > 0 ? ", over " + Figures.duration(loss.span()) : "");
     }
 
-    private static void cell(Html html, int column, String text) {
-        html.leaf("td", text, "class", "n", "data-l", COLUMNS.get(column));
-    }
-
     private void terms(Html html) {
         if (episodes.size() > FAULTS_MAX) {
-            html.leaf(
-                    "p",
+            Prose.note(
+                    html,
                     "Showing " + Figures.ratio(shown().size(), episodes.size())
-                            + " rows: the first ones, and those with the most lost writes or the longest outage.",
-                    "class",
-                    "q small");
+                            + " rows: the first ones, and those with the most lost writes or the longest outage.");
         }
         if (episodes.stream().anyMatch(Episode::overlaps)) {
-            html.leaf(
-                    "p",
-                    "Overlapping faults share one row, from the first injection to the last heal. The times to a new leader, a first write and recovery are the longest after any of these faults.",
-                    "class",
-                    "q small");
+            Prose.note(
+                    html,
+                    "Overlapping faults share one row, from the first injection to the last heal. The times to a new leader, a first write and recovery are the longest after any of these faults.");
         }
-        html.leaf(
-                "p",
+        Prose.note(
+                html,
                 "Each duration in the table counts from the moment when the fault took effect. Measuring stops at the next fault, or when the clients stop sending operations. "
                         + (run.names().groups().isEmpty()
                                 ? "Nodes that remain in a connected majority are expected to keep serving. Some faults leave no majority"
                                 : "Entry nodes that still reach the groups they call are expected to keep serving. Some faults leave no such node")
-                        + ", or too few nodes to serve some keys. For such a fault, Faultline expects all nodes to serve once the fault has ended. The time to the first write then counts from the end of the fault. The recovery time also includes the time that clients waited during the fault.",
-                "class",
-                "q small");
+                        + ", or too few nodes to serve some keys. For such a fault, Faultline expects all nodes to serve once the fault has ended. The time to the first write then counts from the end of the fault. The recovery time also includes the time that clients waited during the fault.");
         html.open("details").leaf("summary", "What these columns mean").open("div");
         html.open("dl", "class", "terms q small");
         term(

@@ -4,6 +4,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.internal.Episode;
 import dev.faultline.harness.store.internal.ServiceNames;
@@ -15,12 +17,9 @@ final class SegmentTable {
 
     private final List<Segment> overlaps;
     private final ServiceNames names;
-    private final List<String> columns;
 
     SegmentTable(List<FaultSpan> faults, ServiceNames names) {
         this.names = names;
-        this.columns =
-                List.of("time (s)", "active faults", names.groups().isEmpty() ? "connected majority" : "working nodes");
         this.overlaps = Episode.of(faults.stream().map(FaultSpan::fault).toList()).stream()
                 .flatMap(episode -> episode.segments().stream())
                 .filter(segment -> segment.faults().size() > 1)
@@ -32,30 +31,26 @@ final class SegmentTable {
             return;
         }
         html.leaf("h3", "Overlapping faults");
-        html.open("table", "class", "stackable").open("thead").open("tr");
-        columns.forEach(column -> html.leaf("th", column));
-        html.close().close().open("tbody");
-        overlaps.stream().limit(ROWS_MAX).forEach(segment -> row(html, segment));
-        html.close().close();
-        html.leaf(
-                "p",
+        Table table = Table.stackable(
+                html, "time (s)", "active faults", names.groups().isEmpty() ? "connected majority" : "working nodes");
+        overlaps.stream().limit(ROWS_MAX).forEach(segment -> row(table, segment));
+        table.close();
+        Prose.note(
+                html,
                 "While the active faults together leave no "
                         + (names.groups().isEmpty() ? "majority" : "working entry node")
                         + ", the system is not expected to serve."
                         + (overlaps.size() > ROWS_MAX
                                 ? " Showing " + Figures.ratio(ROWS_MAX, overlaps.size()) + " overlaps."
-                                : ""),
-                "class",
-                "q small");
+                                : ""));
     }
 
-    private void row(Html html, Segment segment) {
+    private void row(Table table, Segment segment) {
         String end = segment.to() == null ? "not healed" : Figures.moment(segment.end());
         String majority = segment.majority().isEmpty() ? "none" : names.of(segment.majority());
-        html.open("tr")
-                .leaf("td", Figures.moment(segment.from()) + " – " + end, "class", "n left", "data-l", columns.get(0))
-                .leaf("td", Shown.cut(String.join(" + ", segment.faults()), 80), "data-l", columns.get(1))
-                .leaf("td", Shown.cut(majority, 120), "data-l", columns.get(2))
-                .close();
+        table.row()
+                .cell(Figures.moment(segment.from()) + " – " + end, "n left")
+                .cell(Shown.cut(String.join(" + ", segment.faults()), 80))
+                .cell(Shown.cut(majority, 120));
     }
 }

@@ -3,6 +3,8 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.ShardFigures.Rebalancing;
 import dev.faultline.harness.store.ShardFigures.Shard;
@@ -17,30 +19,24 @@ public record ShardBlock(ShardFigures figures) {
 
     public void draw(Html html) {
         html.open("section", "id", "shards").leaf("h2", "Shards");
-        BalancingBlock.table(
-                html,
-                List.of("transactions", "longest wait", "sum of all waits", "still waiting at the end"),
-                Stream.of(row("in doubt", figures.inDoubt()), row("blocked on a lock", figures.blocked())));
-        note(html, "Nodes are sampled four times a second, so shorter waits count as 0.");
+        Table.stackable(html, "transactions", "#longest wait", "#sum of all waits", "#still waiting at the end")
+                .fill(Stream.of(row("in doubt", figures.inDoubt()), row("blocked on a lock", figures.blocked())));
+        Prose.note(html, "Nodes are sampled four times a second, so shorter waits count as 0.");
         if (!figures.shards().isEmpty()) {
             long all = figures.shards().stream().mapToLong(Shard::operations).sum();
             html.leaf("h3", "Load and availability", "class", "gap-t");
-            BalancingBlock.table(
-                    html,
-                    List.of("shard", "operations", "share", "hottest key", "availability"),
-                    figures.shards().stream().limit(ROWS_MAX).map(shard -> row(shard, all)));
-            note(
+            Table.stackable(html, "shard", "#operations", "#share", "#hottest key", "#availability")
+                    .fill(figures.shards().stream().limit(ROWS_MAX).map(shard -> row(shard, all)));
+            Prose.note(
                     html,
                     "An operation counts toward every shard whose keys it names, also if it fails because of another."
                             + leftOut(figures.shards()));
         }
         if (!figures.rebalancings().isEmpty()) {
             html.leaf("h3", "Keys moved", "class", "gap-t");
-            BalancingBlock.table(
-                    html,
-                    List.of("change of groups", "from", "keys", "moves", "minimum"),
-                    figures.rebalancings().stream().limit(ROWS_MAX).map(ShardBlock::row));
-            note(
+            Table.stackable(html, "change of groups", "#from", "#keys", "#moves", "#minimum")
+                    .fill(figures.rebalancings().stream().limit(ROWS_MAX).map(ShardBlock::row));
+            Prose.note(
                     html,
                     "Each row lasts until the next change of groups. The minimum is the number of moves that gives each"
                             + " group as many keys as it had by then." + leftOut(figures.rebalancings()));
@@ -50,10 +46,6 @@ public record ShardBlock(ShardFigures figures) {
 
     private static String leftOut(List<?> rows) {
         return rows.size() > ROWS_MAX ? " Only the first " + ROWS_MAX + " rows are shown; metrics.json has all." : "";
-    }
-
-    private static void note(Html html, String text) {
-        html.leaf("p", text, "class", "q small");
     }
 
     private static List<String> row(String name, Waits waits) {

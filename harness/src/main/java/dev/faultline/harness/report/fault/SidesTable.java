@@ -4,6 +4,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Recovered;
@@ -56,17 +57,15 @@ final class SidesTable {
             partition(html.open("div", "data-faults", partitions.get(i).fault().name()), partitions.get(i), i < OPEN);
             html.close();
         }
-        html.leaf(
-                "p",
+        Prose.note(
+                html,
                 "Availability is the share of time in which the side served its clients within the time limit set by --slow-after (normally 1 s). The rows count operations that began and ended while the partition was proved to be active. A client that is stuck waiting for an answer therefore adds few operations to the counts. Served: the operation succeeded or got an ordinary negative answer, such as a conflict abort. Refused: it definitely did not happen. Unknown: it may have happened. If the whole history satisfies the consistency model, so does each side. Otherwise Faultline checked each side separately: the reads of that side against the writes of all sides. It did not check whether a side satisfies a weaker consistency model."
                         + (partitions.stream().anyMatch(fault -> copies(fault) != null)
                                 ? " Replicas count as in agreement once every pair of separated nodes has finished anti-entropy repair; they may have agreed earlier."
                                 : "")
                         + (partitions.size() > FAULTS_MAX
                                 ? " Showing " + Figures.ratio(FAULTS_MAX, partitions.size()) + " partitions."
-                                : ""),
-                "class",
-                "q small");
+                                : ""));
     }
 
     private void partition(Html html, FaultSpan fault, boolean open) {

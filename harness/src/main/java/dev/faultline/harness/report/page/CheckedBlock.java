@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** For a run without a violation, shows what was checked and how much load each fault met. */
-final class CheckedBlock {
+record CheckedBlock(RunData run, List<FaultSpan> faults) {
     private static final int FAULTS_MAX = 20;
 
     /** What the checks of every run look for; the workload's checker explains itself. */
@@ -21,14 +21,6 @@ final class CheckedBlock {
             "stats", " (every kind of operation succeeded)",
             "logs", " (no node logged a serious error)",
             "proof", " (the run went as planned)");
-
-    private final RunData run;
-    private final List<FaultSpan> faults;
-
-    CheckedBlock(RunData run, List<FaultSpan> faults) {
-        this.run = run;
-        this.faults = faults;
-    }
 
     /** Falls back to the checker's details if it has no sentence. */
     private static String found(VerdictRecord.Found found) {

@@ -5,6 +5,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.KeyValues;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.VerdictSign;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
@@ -19,14 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The details section. Each part is collapsed, with its main fact in the summary line. */
-final class DetailsBlock {
+record DetailsBlock(RunData run) {
     private static final int KEYS_MAX = 100;
-
-    private final RunData run;
-
-    DetailsBlock(RunData run) {
-        this.run = run;
-    }
 
     void draw(Html html) {
         html.open("section", "id", "all").leaf("h2", "Details");
@@ -97,7 +92,7 @@ final class DetailsBlock {
         }
         html.close().close().close();
         if (shown < keys) {
-            html.leaf("p", "Showing " + Figures.ratio(shown, keys) + " keys.", "class", "q small");
+            Prose.note(html, "Showing " + Figures.ratio(shown, keys) + " keys.");
         }
         html.close().close();
     }

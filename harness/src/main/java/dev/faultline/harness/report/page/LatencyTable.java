@@ -2,26 +2,23 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.MetricsRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The latency of operations, split by reads and writes and by whether a fault was active. Old runs measured only the
  * successful ones. A column has the name of a metric only if an objective on that metric gets the same value.
  */
-final class LatencyTable {
+record LatencyTable(MetricsRecord metrics) {
     private static final List<String> COLUMNS = List.of("p50.0", "p90.0", "p99.0", "max");
     private static final Map<String, String> ROWS = rows();
-
-    private final MetricsRecord metrics;
-
-    LatencyTable(MetricsRecord metrics) {
-        this.metrics = metrics;
-    }
 
     private static Map<String, String> rows() {
         Map<String, String> rows = new LinkedHashMap<>();
@@ -46,11 +43,9 @@ final class LatencyTable {
                     "Latency of all operations of the load, weighted by time",
                     List.of("p50-all", "90th percentile", "p99-all", "slowest"),
                     availability.latencyMillis());
-            html.leaf(
-                    "p",
-                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer.",
-                    "class",
-                    "q small");
+            Prose.note(
+                    html,
+                    "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer.");
         }
     }
 
@@ -60,23 +55,19 @@ final class LatencyTable {
             return;
         }
         html.leaf("h3", title, "class", "gap-t");
-        html.open("table", "class", "lt").open("thead").open("tr").leaf("th", "operations");
-        html.leaf("th", "count", "class", "n");
-        headings.forEach(heading -> html.leaf("th", heading, "class", "n"));
-        html.close().close().open("tbody");
-        ROWS.forEach((part, name) -> row(html, name, parts.getOrDefault(part, Map.of())));
-        html.close().close();
+        Table table = new Table(
+                html, "lt", Table.columns("operations", Stream.concat(Stream.of("count"), headings.stream())));
+        ROWS.forEach((part, name) -> row(table, name, parts.getOrDefault(part, Map.of())));
+        table.close();
     }
 
-    private static void row(Html html, String name, Map<String, Double> row) {
+    private static void row(Table table, String name, Map<String, Double> row) {
         Double count = row.get("count");
         if (count == null) {
             return;
         }
-        html.open("tr").open("td").leaf("b", name).close();
-        html.leaf("td", Figures.count(count.longValue()), "class", "n");
-        COLUMNS.forEach(key -> html.leaf("td", millis(row.get(key)), "class", "n"));
-        html.close();
+        table.row().title(name).cell(Figures.count(count.longValue()));
+        COLUMNS.forEach(key -> table.cell(millis(row.get(key))));
     }
 
     private static String millis(@Nullable Double millis) {

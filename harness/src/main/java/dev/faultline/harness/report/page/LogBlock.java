@@ -6,6 +6,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.ViewerData;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.report.stored.RunData;
@@ -60,11 +61,7 @@ record LogBlock(RunData run, List<FaultSpan> faults, List<Why.Marker> violations
         }
         lines.subList(next, lines.size()).forEach(line -> row(html, line, warned));
         html.close();
-        html.leaf(
-                "p",
-                lines.isEmpty() ? "No log was collected from the nodes." : introduction(lines),
-                "class",
-                "q small");
+        Prose.note(html, lines.isEmpty() ? "No log was collected from the nodes." : introduction(lines));
         files(html);
         html.close();
     }

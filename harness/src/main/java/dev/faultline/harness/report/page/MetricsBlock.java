@@ -7,6 +7,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.fault.ObjectiveTable;
+import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
 import java.util.Arrays;
@@ -60,12 +61,10 @@ record MetricsBlock(RunData run) {
             html.close();
         }
         html.close().close();
-        html.leaf(
-                "p",
+        Prose.note(
+                html,
                 "A declined operation got an ordinary negative answer, such as a conflict. A "
                         + run.replyNames().get(Reply.REFUSED.ordinal())
-                        + " one did not happen, and an unknown one may have.",
-                "class",
-                "q small");
+                        + " one did not happen, and an unknown one may have.");
     }
 }

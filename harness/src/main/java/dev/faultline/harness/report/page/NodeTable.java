@@ -2,6 +2,8 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.stored.NodeSamples;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.NodeMetric;
@@ -9,61 +11,40 @@ import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 
 /** Shows the mean and maximum of each sampled metric by node. */
-final class NodeTable {
+record NodeTable(RunData run) {
     private static final int NODES_MAX = 12;
-
-    private final RunData run;
-
-    NodeTable(RunData run) {
-        this.run = run;
-    }
 
     void draw(Html html) {
         List<String> nodes =
                 run.nodes().subList(0, Math.min(NODES_MAX, run.nodes().size()));
         html.leaf(
                 "p", "Faultline sampled each node about once a second. Each cell shows mean / maximum.", "class", "q");
-        html.open("div", "class", "scroll")
-                .open("table", "class", "nt")
-                .open("thead")
-                .open("tr")
-                .leaf("th", "metric");
-        nodes.forEach(n -> html.leaf("th", run.name(n, 20), "class", "n"));
-        html.close().close().open("tbody");
+        html.open("div", "class", "scroll");
+        Table table =
+                new Table(html, "nt", Table.columns("metric", nodes.stream().map(n -> run.name(n, 20))));
         for (NodeMetric metric : NodeMetric.values()) {
-            html.open("tr")
-                    .open("td")
-                    .leaf("b", unit(metric))
-                    .text(" " + metric.meaning())
-                    .close();
-            nodes.forEach(node -> html.leaf("td", cell(metric, run.observed().of(node, metric)), "class", "n"));
-            html.close();
+            table.row().cell(new Html().leaf("b", unit(metric)).text(" " + metric.meaning()), "");
+            nodes.forEach(node -> table.cell(cell(metric, run.observed().of(node, metric))));
         }
-        html.close().close().close();
+        table.close().close();
         if (nodes.size() < run.nodes().size()) {
-            html.leaf(
-                    "p", "Showing " + Figures.ratio(nodes.size(), run.nodes().size()) + " nodes.", "class", "q small");
+            Prose.note(
+                    html, "Showing " + Figures.ratio(nodes.size(), run.nodes().size()) + " nodes.");
         }
     }
 
     /** Which service each node runs. The stored files use the names of the nodes. */
     void services(Html html) {
         ServiceNames names = run.names();
-        html.open("div", "class", "scroll")
-                .open("table", "class", "nt")
-                .open("thead")
-                .open("tr");
-        List.of("service", "node", "group", "zone").forEach(column -> html.leaf("th", column));
-        html.close().close().open("tbody");
-        for (String node : names.nodes()) {
-            html.open("tr")
-                    .leaf("td", names.of(node))
-                    .leaf("td", node)
-                    .leaf("td", names.groupOf(node).orElse(Figures.DASH))
-                    .leaf("td", names.zoneOf(node).orElse(Figures.DASH))
-                    .close();
-        }
-        html.close().close().close();
+        html.open("div", "class", "scroll");
+        Table table = new Table(html, "nt", List.of("service", "node", "group", "zone"));
+        table.fill(names.nodes().stream()
+                .map(node -> List.of(
+                        names.of(node),
+                        node,
+                        names.groupOf(node).orElse(Figures.DASH),
+                        names.zoneOf(node).orElse(Figures.DASH))));
+        html.close();
     }
 
     private static String cell(NodeMetric metric, NodeSamples.Points points) {

@@ -7,13 +7,7 @@ import dev.faultline.harness.store.RecordedVariables;
 import java.util.Objects;
 
 /** The commands that repeat the run, vary it, or check its files again. */
-final class ReproduceBlock {
-    private final RunData run;
-
-    ReproduceBlock(RunData run) {
-        this.run = run;
-    }
-
+record ReproduceBlock(RunData run) {
     /** The load of a schedule is not extended, so its time limit must cover the faults for which this load was. */
     private String withTimeForEveryFault(String command) {
         double limit = run.test().timeLimitSeconds();

@@ -1,12 +1,11 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.RunLabel;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,14 +40,12 @@ public final class TestName {
         if (name.isEmpty() || !Files.exists(folder.report())) {
             return;
         }
-        try {
+        UncheckedIo.run(() -> {
             String page = Files.readString(folder.report())
                     .replaceFirst("(<title>\\w+) · [^<]* · seed ", "$1 · " + name.get() + " · seed ")
                     .replaceFirst("<h1 id=\"test\">[^<]*", "<h1 id=\"test\">" + name.get());
             Path unfinished = Files.writeString(folder.path().resolve("report.html.part"), page);
             Files.move(unfinished, folder.report(), StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.harness.report.parts;
 
-/** The lines of a verdict as sentences of a page. */
+import dev.faultline.harness.report.Html;
+
+/** The running text of a page: a verdict's lines as sentences, and notes. */
 public final class Prose {
     private Prose() {}
 
@@ -8,6 +10,11 @@ public final class Prose {
     public static String sentence(String line) {
         return begun(line.replaceFirst("( it is proved| is proved for [^:]*): .*", "$1"))
                 .replaceFirst("([^.!?:])$", "$1.");
+    }
+
+    /** Draws a paragraph of small print, such as the explanation below a table. */
+    public static Html note(Html html, String text) {
+        return html.leaf("p", text, "class", "q small");
     }
 
     /** With a capital, unless it begins with a name such as n5 or with a value. */

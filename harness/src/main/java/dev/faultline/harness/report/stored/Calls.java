@@ -135,10 +135,6 @@ public final class Calls {
         return node[call];
     }
 
-    public int process(int call) {
-        return process[call];
-    }
-
     public int function(int call) {
         return function[call];
     }

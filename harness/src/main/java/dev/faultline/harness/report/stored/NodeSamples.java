@@ -103,10 +103,6 @@ public final class NodeSamples {
                 .toList();
     }
 
-    public boolean hasRoles() {
-        return !roles.isEmpty();
-    }
-
     public boolean hasSamples() {
         return !byNode.isEmpty();
     }

@@ -57,6 +57,10 @@ public record RunData(
         gaps = List.copyOf(gaps);
     }
 
+    RunData with(Excerpt logs, List<String> allGaps) {
+        return new RunData(path, test, faults, verdict, calls, logs, files, allGaps, observed, metrics, story, load);
+    }
+
     public RunData with(MetricsRecord measured) {
         return new RunData(path, test, faults, verdict, calls, excerpt, files, gaps, observed, measured, story, load);
     }

@@ -218,19 +218,7 @@ public final class RunReader {
         } catch (RuntimeException e) {
             gap(folder.logs(), e);
         }
-        return new RunData(
-                run.path(),
-                run.test(),
-                run.faults(),
-                run.verdict(),
-                run.calls(),
-                excerpt,
-                run.files(),
-                gaps,
-                run.observed(),
-                run.metrics(),
-                run.story(),
-                run.load());
+        return run.with(excerpt, gaps);
     }
 
     private List<RunData.StoredFile> files() {

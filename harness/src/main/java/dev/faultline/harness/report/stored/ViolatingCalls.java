@@ -10,17 +10,6 @@ import java.util.TreeSet;
 public final class ViolatingCalls {
     private ViolatingCalls() {}
 
-    /** When each violation was complete, earliest first. */
-    public static List<Long> times(RunData run) {
-        Calls calls = run.calls();
-        List<Long> at = new ArrayList<>();
-        for (int i : calls(run)) {
-            at.add(calls.completedAt(i) == Call.NEVER ? calls.invokedAt(i) : calls.completedAt(i));
-        }
-        at.sort(null);
-        return at;
-    }
-
     /** The numbers of the calls at which violations were complete, in the order of invocation. */
     public static List<Integer> calls(RunData run) {
         List<Integer> found = new ArrayList<>();

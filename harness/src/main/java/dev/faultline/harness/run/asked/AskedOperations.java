@@ -2,7 +2,6 @@ package dev.faultline.harness.run.asked;
 
 import dev.faultline.harness.client.Workload;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * All scheduled client operations of a run.
@@ -19,9 +18,5 @@ public record AskedOperations(List<AskedOperation> load, List<AskedOperation> la
     /** The same workload with these operations. */
     public Workload<?> of(Workload<?> workload) {
         return new AskedWorkload<>(workload, this);
-    }
-
-    Stream<AskedOperation> all() {
-        return Stream.concat(load.stream(), last.stream());
     }
 }

@@ -16,21 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Determines the consistency level that each client requests. If clients use different levels, every history event
  * records its level. Otherwise the run's options give it.
  */
-public final class ClientLevels {
+public record ClientLevels(SystemUnderTest system, Workload<?> workload, Options options, int nodes) {
     /** The event field that holds the level. */
     public static final String KEY = "level";
-
-    private final SystemUnderTest system;
-    private final Workload<?> workload;
-    private final Options options;
-    private final int nodes;
-
-    public ClientLevels(SystemUnderTest system, Workload<?> workload, Options options, int nodes) {
-        this.system = system;
-        this.workload = workload;
-        this.options = options;
-        this.nodes = nodes;
-    }
 
     /** The options for the client on this thread. */
     public Options ofClient(int thread) {

@@ -197,12 +197,8 @@ public final class FaultProcess {
      * The faults that follow those of {@link #operations}: requested kinds that are missing, and the final restarts.
      *
      * @param announce receives the missing faults when the load goes on for them
+     * @param missingKinds whether the load goes on for missing kinds too, and not only for the final restarts
      */
-    public LoadExtension extension(Duration timeLimit, Consumer<List<String>> announce) {
-        return extension(timeLimit, true, announce);
-    }
-
-    /** @param missingKinds whether the load goes on for missing kinds too, and not only for the final restarts */
     public LoadExtension extension(Duration timeLimit, boolean missingKinds, Consumer<List<String>> announce) {
         return new LoadExtension(
                 plan,

@@ -6,15 +6,7 @@ import dev.faultline.harness.time.Scheduler;
 import java.util.function.Consumer;
 
 /** Runs the fault process on virtual time. Each step is one task, and the simulation advances while that task waits. */
-public final class FaultTasks implements FaultInvoker {
-    private final FaultProcess process;
-    private final Scheduler scheduler;
-
-    public FaultTasks(FaultProcess process, Scheduler scheduler) {
-        this.process = process;
-        this.scheduler = scheduler;
-    }
-
+public record FaultTasks(FaultProcess process, Scheduler scheduler) implements FaultInvoker {
     @Override
     public void invoke(Invocation invocation, Consumer<Completion> done) {
         scheduler.execute(() -> done.accept(process.perform(invocation.function(), invocation.value())));

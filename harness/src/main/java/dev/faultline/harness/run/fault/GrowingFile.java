@@ -3,6 +3,7 @@ package dev.faultline.harness.run.fault;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -75,11 +76,7 @@ final class GrowingFile<T> {
 
     /** Deletes the spare copy. */
     void finish() {
-        try {
-            Files.deleteIfExists(spare);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + spare + ": " + e.getMessage(), e);
-        }
+        UncheckedIo.run("cannot remove " + spare, () -> Files.deleteIfExists(spare));
     }
 
     private Last completeSpare(@Nullable Last had, List<T> entries, int changing) throws IOException {

@@ -91,7 +91,7 @@ final class StartingNodes {
                     && starts.get(name) == start;
             start.followed = false;
         };
-        Daemons.create("start of " + name, awaitAnswer).start();
+        Daemons.start("start of " + name, awaitAnswer);
     }
 
     private boolean answers(Node node) {

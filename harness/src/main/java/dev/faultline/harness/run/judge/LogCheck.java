@@ -2,6 +2,7 @@ package dev.faultline.harness.run.judge;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.harness.internal.FileTrees;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -57,7 +58,7 @@ public final class LogCheck {
         Map<String, Iterable<String>> logs = new TreeMap<>();
         List<Stream<String>> opened = new ArrayList<>();
         try {
-            for (Path file : files(folder.logs())) {
+            for (Path file : FileTrees.files(folder.logs())) {
                 // ISO 8859-1 decodes any byte, and a log may contain binary data.
                 @SuppressWarnings("StreamResourceLeak") // The finally block closes it.
                 Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1);
@@ -123,14 +124,5 @@ public final class LogCheck {
         return without.isEmpty()
                 ? Optional.empty()
                 : Optional.of("no log, or an empty one, was collected from " + String.join(" ", without));
-    }
-
-    private static List<Path> files(Path logs) throws IOException {
-        if (!Files.isDirectory(logs)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.walk(logs)) {
-            return all.filter(Files::isRegularFile).sorted().toList();
-        }
     }
 }

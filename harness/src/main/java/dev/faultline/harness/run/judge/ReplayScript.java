@@ -1,11 +1,10 @@
 package dev.faultline.harness.run.judge;
 
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -59,13 +58,11 @@ public final class ReplayScript {
 
     /** Whether the run has the script of a packed run. */
     public static boolean isPacked(RunFolder run) {
-        try {
-            return Files.isRegularFile(run.replay())
-                    && Files.readString(run.replay(), StandardCharsets.ISO_8859_1)
-                            .startsWith(PACKED);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + run.replay() + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get(
+                "cannot read " + run.replay(),
+                () -> Files.isRegularFile(run.replay())
+                        && Files.readString(run.replay(), StandardCharsets.ISO_8859_1)
+                                .startsWith(PACKED));
     }
 
     private static String requireSecrets(RecordedVariables variables) {

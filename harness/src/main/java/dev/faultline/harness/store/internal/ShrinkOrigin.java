@@ -1,11 +1,10 @@
 package dev.faultline.harness.store.internal;
 
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -33,12 +32,10 @@ public record ShrinkOrigin(String run, int faults, long operations) {
     }
 
     public static void write(RunFolder original, RunFolder shrunk) {
-        try {
+        UncheckedIo.run(() -> {
             Path relative =
                     shrunk.path().toRealPath().relativize(original.path().toRealPath());
             Json.write(file(shrunk), of(original, relative.toString()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 }

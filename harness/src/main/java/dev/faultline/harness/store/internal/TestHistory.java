@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.faultline.harness.internal.JsonMappers;
 import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -75,16 +76,14 @@ public final class TestHistory {
     /** Reads the history in a results directory. It is empty if there is no file. */
     public static TestHistory read(Path results) {
         Path file = file(results);
-        try {
+        return UncheckedIo.get("cannot read " + file, () -> {
             List<String> lines = Files.exists(file) ? lines(Files.readAllBytes(file)) : List.of();
             List<TestResult> parsed = lines.stream()
                     .filter(line -> line.length() <= LINE_CHARS_MAX)
                     .flatMap(TestHistory::parse)
                     .toList();
             return new TestHistory(parsed, lines.size() - parsed.size());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     /** PowerShell joins files in UTF-16, and later results are appended in UTF-8, so the two parts are decoded separately. */

@@ -86,7 +86,7 @@ final class ProcessGroup {
                 return new String(kept, StandardCharsets.UTF_8);
             }
         });
-        Daemons.create("faultline-command-output", text).start();
+        Daemons.start("faultline-command-output", text);
         return text;
     }
 }

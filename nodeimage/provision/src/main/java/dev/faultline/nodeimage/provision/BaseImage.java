@@ -6,22 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The Debian base of the node image: the public image, or one built locally from Debian's packages. */
-final class BaseImage {
-
+record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
     private static final String PUBLIC = "debian:bookworm-slim";
     private static final String RELEASE = "bookworm";
-
-    private final Machine machine;
-    private final Docker docker;
-    private final Debian debian;
-    private final Path scratch;
-
-    BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
-        this.machine = machine;
-        this.docker = docker;
-        this.debian = debian;
-        this.scratch = scratch;
-    }
 
     /** Returns the image's name. */
     String ensure(Steps steps) {
@@ -85,16 +72,10 @@ final class BaseImage {
         Path tar = scratch.resolve("base.tar");
         try {
             Command make = new EnvironmentProxies(machine).onto(recipe(tar.toString()));
-            Result built = machine.run(make);
-            if (!built.ok()) {
-                throw ProvisioningException.of("building a Debian base image", make, built);
-            }
+            machine.require("building a Debian base image", make);
             Command load = Command.of("docker", "import", "--change", "CMD [\"bash\"]", tar.toString(), ours())
                     .within(Duration.ofMinutes(5));
-            Result loaded = machine.run(load);
-            if (!loaded.ok()) {
-                throw ProvisioningException.of("importing the Debian base image", load, loaded);
-            }
+            machine.require("importing the Debian base image", load);
             return ours();
         } finally {
             machine.delete(tar);

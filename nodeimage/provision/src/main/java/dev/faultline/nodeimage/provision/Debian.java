@@ -10,15 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The operating system as its release file describes it, and its package manager where that is apt. */
-final class Debian {
-
+record Debian(Machine machine) {
     private static final Path OS_RELEASE = Path.of("/etc/os-release");
-
-    private final Machine machine;
-
-    Debian(Machine machine) {
-        this.machine = machine;
-    }
 
     /** Such as "Debian GNU/Linux 12 (bookworm)", or Java's {@code os.name} without a release file, as on macOS. */
     String name() {
@@ -57,10 +50,7 @@ final class Debian {
         List<String> words = new ArrayList<>(List.of("install", "--yes", "--no-install-recommends"));
         words.addAll(List.of(packages));
         Command install = apt(words.toArray(String[]::new)).within(Duration.ofMinutes(15));
-        Result result = machine.run(install);
-        if (!result.ok()) {
-            throw ProvisioningException.of("installing " + String.join(", ", packages), install, result);
-        }
+        machine.require("installing " + String.join(", ", packages), install);
     }
 
     private Command apt(String... words) {

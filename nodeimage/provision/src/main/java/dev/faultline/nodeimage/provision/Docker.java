@@ -29,11 +29,7 @@ final class Docker {
     /** Runs a command that may take minutes and must succeed, and returns its output. */
     String require(String what, String... words) {
         Command command = Command.of(words).within(Duration.ofMinutes(15));
-        Result result = run(command);
-        if (!result.ok()) {
-            throw ProvisioningException.of(what, command, result);
-        }
-        return result.text();
+        return machine.require(what, command).text();
     }
 
     /** Queries the version of the daemon, not of the client. */
@@ -72,10 +68,7 @@ final class Docker {
     void name(String image, String name) {
         if (!id(name).equals(id(image))) {
             Command tag = Command.of("docker", "tag", image, name);
-            Result result = run(tag);
-            if (!result.ok()) {
-                throw ProvisioningException.of("tagging the image " + name, tag, result);
-            }
+            machine.require("tagging the image " + name, tag);
         }
     }
 
@@ -123,10 +116,7 @@ final class Docker {
         if (machine.variable("DOCKER_BUILDKIT").isEmpty() && !hasBuildKit()) {
             command = command.with("DOCKER_BUILDKIT", "0");
         }
-        Result result = run(command);
-        if (!result.ok()) {
-            throw ProvisioningException.of("building " + image, command, result);
-        }
+        machine.require("building " + image, command);
     }
 
     /** BuildKit needs the plugin buildx, and only the builder inside the engine sees the local images that ours are built on. */

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ensures that a Docker daemon is reachable, and starts or installs one if necessary. */
-final class Engine {
-
+record Engine(Machine machine, Docker docker, Debian debian) {
     private static final Path PID_FILE = Path.of("/var/run/docker.pid");
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
     private static final Path LOG = Path.of("/var/log/faultline-dockerd.log");
@@ -16,16 +15,6 @@ final class Engine {
     private static final Duration START = Duration.ofSeconds(60);
 
     private static final Duration APPEARANCE = Duration.ofSeconds(3);
-
-    private final Machine machine;
-    private final Docker docker;
-    private final Debian debian;
-
-    Engine(Machine machine, Docker docker, Debian debian) {
-        this.machine = machine;
-        this.docker = docker;
-        this.debian = debian;
-    }
 
     /** Returns the engine's version. */
     String ensure(Steps steps) {
@@ -105,10 +94,7 @@ final class Engine {
     private void start() {
         if (machine.exists(SYSTEMD)) {
             Command start = Command.of("systemctl", "start", "docker");
-            Result result = machine.run(start);
-            if (!result.ok()) {
-                throw ProvisioningException.of("starting the Docker engine", start, result);
-            }
+            machine.require("starting the Docker engine", start);
         } else if (!machine.runs("dockerd")) {
             if (pidFileIsStale()) {
                 machine.delete(PID_FILE);

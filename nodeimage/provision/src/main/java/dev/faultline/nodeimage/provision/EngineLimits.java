@@ -11,15 +11,9 @@ import java.util.TreeMap;
  * Checks whether the engine can limit the CPU and memory of a running container. Podman 4 lacks the API call, and
  * rootless engines may lack access to cgroups. The check itself limits nothing.
  */
-final class EngineLimits {
+record EngineLimits(Machine machine) {
     private static final String NAME = "limits";
     private static final List<String> FAULTS = List.of("pressure", "restart/slow-start");
-
-    private final Machine machine;
-
-    EngineLimits(Machine machine) {
-        this.machine = machine;
-    }
 
     /** The reason why each of these faults is unavailable for lack of limits, keyed by kind, or by kind and shape. */
     Map<String, String> lacking(Collection<String> kinds) {

@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  * case) to downloads during image builds. A proxy URL may contain a password, so it goes into a command's environment
  * and never into its arguments, which appear in messages and are visible to other users.
  */
-final class EnvironmentProxies {
-
+record EnvironmentProxies(Machine machine) {
     /** Maps each variable to the equivalent key in the Docker client's configuration. */
     private static final Map<String, String> KEYS = Map.of(
             "HTTP_PROXY", "httpProxy",
@@ -24,12 +23,6 @@ final class EnvironmentProxies {
             "FTP_PROXY", "ftpProxy",
             "NO_PROXY", "noProxy",
             "ALL_PROXY", "allProxy");
-
-    private final Machine machine;
-
-    EnvironmentProxies(Machine machine) {
-        this.machine = machine;
-    }
 
     /** Returns each variable in both cases, because apt and curl read lowercase names and others uppercase ones. */
     private Map<String, String> variables() {

@@ -9,14 +9,8 @@ import java.util.List;
  * Builds the unpackaged programs of a system: the tools listed in the {@code go.mod} next to its Dockerfile. It uses
  * the host's Go, which has the right proxies and certificates.
  */
-final class GoPrograms {
+record GoPrograms(Machine machine) {
     static final String LIST = "go.mod";
-
-    private final Machine machine;
-
-    GoPrograms(Machine machine) {
-        this.machine = machine;
-    }
 
     /**
      * Builds the tools into the context's {@code bin} directory. A Go that is too old downloads a newer toolchain, or
@@ -39,9 +33,6 @@ final class GoPrograms {
                 .with("GOARCH", new Docker(machine).processor().orElse(""))
                 .with("GOWORK", "off")
                 .within(Duration.ofMinutes(15));
-        Result result = machine.run(new EnvironmentProxies(machine).onto(command));
-        if (!result.ok()) {
-            throw ProvisioningException.of("building " + what, command, result);
-        }
+        machine.require("building " + what, new EnvironmentProxies(machine).onto(command));
     }
 }

@@ -68,11 +68,7 @@ public record HostPrograms(Path folder, String processor) {
 
         private String run(String... words) {
             Command command = Command.of(words).within(Duration.ofMinutes(2));
-            Result result = machine.run(command);
-            if (!result.ok()) {
-                throw ProvisioningException.of("copying programs from an image", command, result);
-            }
-            return result.text();
+            return machine.require("copying programs from an image", command).text();
         }
     }
 }

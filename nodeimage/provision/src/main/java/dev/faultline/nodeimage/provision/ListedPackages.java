@@ -12,20 +12,12 @@ import java.util.stream.Stream;
  * {@code requirements.txt} go into {@code wheels}, without dependencies. It uses the host's clients, which have the
  * right proxies and certificates.
  */
-final class ListedPackages {
+record ListedPackages(Machine machine, String system) {
     private static final String CONDA = "conda.txt";
     private static final String WHEELS = "requirements.txt";
 
     /** The images are Debian 12, which has glibc 2.36. */
     private static final int GLIBC_MINOR = 36;
-
-    private final Machine machine;
-    private final String system;
-
-    ListedPackages(Machine machine, String system) {
-        this.machine = machine;
-        this.system = system;
-    }
 
     /** Downloads the packages of each list that is among the context's {@code files}. */
     void fetch(Set<String> files, Path context) {
@@ -80,9 +72,6 @@ final class ListedPackages {
         Command command = Command.of(words)
                 .with("CONDA_OVERRIDE_GLIBC", "2." + GLIBC_MINOR)
                 .within(Duration.ofMinutes(15));
-        Result result = machine.run(new EnvironmentProxies(machine).onto(command));
-        if (!result.ok()) {
-            throw ProvisioningException.of("downloading the packages of " + system, command, result);
-        }
+        machine.require("downloading the packages of " + system, new EnvironmentProxies(machine).onto(command));
     }
 }

@@ -10,6 +10,19 @@ interface Machine {
     /** Runs a command to completion. A failure is reported in {@link Result#exit}, not as an exception. */
     Result run(Command command);
 
+    /**
+     * Runs a command that must succeed.
+     *
+     * @param what the activity that the error names, such as {@code starting the Docker engine}
+     */
+    default Result require(String what, Command command) {
+        Result result = run(command);
+        if (!result.ok()) {
+            throw ProvisioningException.of(what, command, result);
+        }
+        return result;
+    }
+
     boolean exists(Path path);
 
     /** The text of a small file; empty if it cannot be read. */

@@ -8,8 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The image that nodes run: a base with SSH, the network's tools, the probe and the systems under test. */
-final class NodeImage {
-
+record NodeImage(Machine machine, Docker docker, Path scratch) {
     static final BuildContext CONTEXT = BuildContext.ofResources(
             "node",
             "Dockerfile",
@@ -54,16 +53,6 @@ final class NodeImage {
             "guest/reader.c");
 
     private static final Pattern ETCD_VERSION = Pattern.compile("etcd Version: (\\S+)");
-
-    private final Machine machine;
-    private final Docker docker;
-    private final Path scratch;
-
-    NodeImage(Machine machine, Docker docker, Path scratch) {
-        this.machine = machine;
-        this.docker = docker;
-        this.scratch = scratch;
-    }
 
     /** Builds the image if necessary and returns its name, whose tag is a hash of its inputs. */
     String ensure(Steps steps, String base) {

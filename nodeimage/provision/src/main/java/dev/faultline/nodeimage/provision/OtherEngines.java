@@ -13,14 +13,7 @@ import java.util.stream.Stream;
  * Podman, Colima, Rancher Desktop and OrbStack. Faultline never selects one automatically, because the user's own
  * commands would still go to a different engine.
  */
-final class OtherEngines {
-
-    private final Machine machine;
-
-    OtherEngines(Machine machine) {
-        this.machine = machine;
-    }
-
+record OtherEngines(Machine machine) {
     /** The endpoint and name of the current Docker context, unless it is the default. */
     Optional<String> context() {
         Result result = machine.run(

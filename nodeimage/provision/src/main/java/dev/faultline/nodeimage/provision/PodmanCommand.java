@@ -7,17 +7,9 @@ import java.util.Optional;
  * A {@code docker} command that is really Podman, as installed by the package podman-docker. It builds images and runs
  * containers without a daemon, but creating a cluster needs Podman's API socket.
  */
-final class PodmanCommand {
+record PodmanCommand(Machine machine, String version) {
     private static final String INFO =
             "{{.Host.CgroupsVersion}};{{.Host.Security.Rootless}};{{.Host.Security.AppArmorEnabled}};{{.Host.RemoteSocket.Path}}";
-
-    private final Machine machine;
-    private final String version;
-
-    private PodmanCommand(Machine machine, String version) {
-        this.machine = machine;
-        this.version = version;
-    }
 
     /** Returns empty if the command is Docker's own or is not installed. */
     static Optional<PodmanCommand> of(Machine machine) {

@@ -7,14 +7,8 @@ import java.time.Duration;
  * Downloads the unpackaged jars of a system: the transitive dependencies of the {@code pom.xml} next to its Dockerfile.
  * It uses the host's Maven, which has the right mirrors, proxies and certificates.
  */
-final class ProgramJars {
+record ProgramJars(Machine machine) {
     static final String LIST = "pom.xml";
-
-    private final Machine machine;
-
-    ProgramJars(Machine machine) {
-        this.machine = machine;
-    }
 
     /** Downloads the jars into the context's {@code lib} directory. */
     void fetch(String system, Path context) {
@@ -32,9 +26,6 @@ final class ProgramJars {
                         "-DincludeScope=runtime",
                         "-DoutputDirectory=" + context.resolve("lib").toAbsolutePath())
                 .within(Duration.ofMinutes(15));
-        Result result = machine.run(new EnvironmentProxies(machine).onto(command));
-        if (!result.ok()) {
-            throw ProvisioningException.of("downloading the jars of " + system, command, result);
-        }
+        machine.require("downloading the jars of " + system, new EnvironmentProxies(machine).onto(command));
     }
 }

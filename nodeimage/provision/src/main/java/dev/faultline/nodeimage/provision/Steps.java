@@ -4,8 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Runs provisioning steps. Each step checks for an existing result first, is timed, and reports its progress. */
-final class Steps {
-
+record Steps(Machine machine, Progress progress) {
     /** Lets a running step report its current activity. */
     interface Work {
         void activity(String activity);
@@ -14,14 +13,6 @@ final class Steps {
     /** Creates the missing item and returns its name. */
     interface Maker {
         String make(Work work);
-    }
-
-    private final Machine machine;
-    private final Progress progress;
-
-    Steps(Machine machine, Progress progress) {
-        this.machine = machine;
-        this.progress = progress;
     }
 
     /** Returns what {@code find} finds, or else what {@code factory} makes. */

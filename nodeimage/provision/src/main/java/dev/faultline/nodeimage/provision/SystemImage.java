@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>A name such as {@code etcd@3.5.2} means one release of that system. Its image is described by the folder
  * {@code releases/<name>}, in whose files {@code @VERSION@} is replaced, and lies on top of the system's usual image.
  */
-final class SystemImage {
+record SystemImage(Machine machine, Docker docker, Path scratch) {
     /** The layer with the programs for faults between tiers. It is built like that of a system, from a folder of this name. */
     static final String TIERS = "tier-faults";
 
@@ -40,16 +40,6 @@ final class SystemImage {
     private static final Set<String> LAYERS =
             Set.of(TIERS, PROMETHEUS, KUBERNETES, KUBERNETES_TOOLS, KUBERNETES_METRICS, KEEPER);
     private static final Pattern RELEASE = Pattern.compile("(.+)@(\\d+(?:\\.\\d+)+)");
-
-    private final Machine machine;
-    private final Docker docker;
-    private final Path scratch;
-
-    SystemImage(Machine machine, Docker docker, Path scratch) {
-        this.machine = machine;
-        this.docker = docker;
-        this.scratch = scratch;
-    }
 
     /** The systems that have an image of their own. */
     static List<String> names() {

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Toxiproxy's image: the public one, or one built here from its source by the Go tool chain. */
-final class ToxiproxyImage {
-
+record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
     private static final String VERSION = "2.12.0";
     private static final String MODULE = "github.com/Shopify/toxiproxy/v2";
     private static final String PUBLIC = "ghcr.io/shopify/toxiproxy:" + VERSION;
@@ -19,16 +18,6 @@ final class ToxiproxyImage {
     private static final int GO_MINOR = 23;
 
     private static final Pattern GO_VERSION = Pattern.compile("go1\\.(\\d+)");
-
-    private final Machine machine;
-    private final Docker docker;
-    private final Path scratch;
-
-    ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
-        this.machine = machine;
-        this.docker = docker;
-        this.scratch = scratch;
-    }
 
     /** Returns the image's name. */
     String ensure(Steps steps) {

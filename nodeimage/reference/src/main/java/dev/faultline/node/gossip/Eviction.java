@@ -9,21 +9,7 @@ import java.util.TreeMap;
  * Evicts a member that has been down or faulted for too long, and adds a spare. It acts only while a majority is up, so
  * at most one side of a partition evicts the other.
  */
-final class Eviction {
-    private final Env env;
-    private final GossipOptions options;
-    private final Membership membership;
-    private final FailureDetection detection;
-    private final Standings statuses;
-
-    Eviction(Env env, GossipOptions options, Membership membership, FailureDetection detection, Standings statuses) {
-        this.env = env;
-        this.options = options;
-        this.membership = membership;
-        this.detection = detection;
-        this.statuses = statuses;
-    }
-
+record Eviction(Env env, GossipOptions options, Membership membership, FailureDetection detection, Standings statuses) {
     /** Runs once per gossip round. */
     void tick() {
         Integer unfit = options.evictMillis() == 0 ? null : detection.unfit(options.evictNanos());

@@ -1,6 +1,7 @@
 package dev.faultline.node.machine;
 
 import dev.faultline.node.Bug;
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.protocol.Response;
 import dev.faultline.node.protocol.Response.Ok;
 import dev.faultline.node.protocol.Value;
@@ -139,10 +140,7 @@ final class WatchedKeys {
     }
 
     private static List<Event> events(ByteReader from) {
-        List<Event> events = new ArrayList<>();
-        for (int left = from.count(); left > 0; left--) {
-            events.add(new Event(from.varint(), new Change(from.signed(), from.optional())));
-        }
-        return events;
+        return CollectionCodec.readList(
+                from, each -> new Event(each.varint(), new Change(each.signed(), each.optional())));
     }
 }

@@ -13,10 +13,6 @@ import dev.faultline.node.wire.ByteWriter;
 record Ballot(long round, int node, long number) implements Comparable<Ballot> {
     static final Ballot NONE = new Ballot(0, 0, 0);
 
-    boolean isNone() {
-        return equals(NONE);
-    }
-
     @Override
     public int compareTo(Ballot other) {
         if (round != other.round) {

@@ -1,8 +1,8 @@
 package dev.faultline.node.paxos;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,10 +21,7 @@ record LogEntry(long id, List<byte[]> commands) {
     static LogEntry of(byte[] bytes) {
         ByteReader from = new ByteReader(bytes);
         long id = from.fixed64();
-        List<byte[]> commands = new ArrayList<>();
-        for (int left = from.count(); left > 0; left--) {
-            commands.add(from.bytes());
-        }
+        List<byte[]> commands = CollectionCodec.readList(from, ByteReader::bytes);
         return new LogEntry(id, commands);
     }
 }

@@ -8,15 +8,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Multiplexes a port by prefixing each message and journal record with a number. */
-final class NumberedPort implements Port {
-    private final Port port;
-    private final int number;
-
-    NumberedPort(Port port, int number) {
-        this.port = port;
-        this.number = number;
-    }
-
+record NumberedPort(Port port, int number) implements Port {
     @Override
     public Env env() {
         return port.env();

@@ -1,12 +1,11 @@
 package dev.faultline.node.paxos;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** A message between proposers and acceptors. */
 sealed interface RegisterMessage {
@@ -152,18 +151,10 @@ sealed interface RegisterMessage {
     }
 
     static SortedSet<Integer> nodes(ByteReader from) {
-        SortedSet<Integer> nodes = new TreeSet<>();
-        for (int left = from.count(); left > 0; left--) {
-            nodes.add(from.natural());
-        }
-        return nodes;
+        return CollectionCodec.readSet(from, ByteReader::natural);
     }
 
     private static List<Copy> copies(ByteReader from) {
-        List<Copy> copies = new ArrayList<>();
-        for (int left = from.count(); left > 0; left--) {
-            copies.add(new Copy(from.text(), Ballot.decode(from), from.bytes()));
-        }
-        return copies;
+        return CollectionCodec.readList(from, each -> new Copy(each.text(), Ballot.decode(each), each.bytes()));
     }
 }

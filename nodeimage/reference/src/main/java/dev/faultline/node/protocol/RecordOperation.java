@@ -1,9 +1,9 @@
 package dev.faultline.node.protocol;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -95,26 +95,16 @@ public sealed interface RecordOperation extends Operation {
     /** Decodes the fields that follow the type tag {@code kind}. */
     static RecordOperation decode(int kind, ByteReader from) {
         return switch (kind) {
-            case Read.KIND -> new Read(several(from, ByteReader::text));
+            case Read.KIND -> new Read(CollectionCodec.readList(from, ByteReader::text));
             case Commit.KIND ->
-                new Commit(byName(from, ByteReader::varint), byName(from, each -> several(each, ByteReader::signed)));
+                new Commit(
+                        byName(from, ByteReader::varint),
+                        byName(from, each -> CollectionCodec.readList(each, ByteReader::signed)));
             default -> throw new MalformedException("no operation of kind " + kind);
         };
     }
 
     private static <T> SortedMap<String, T> byName(ByteReader from, Function<ByteReader, T> one) {
-        SortedMap<String, T> byName = new TreeMap<>();
-        for (int left = from.count(); left > 0; left--) {
-            byName.put(from.text(), one.apply(from));
-        }
-        return byName;
-    }
-
-    private static <T> List<T> several(ByteReader from, Function<ByteReader, T> one) {
-        List<T> several = new ArrayList<>();
-        for (int left = from.count(); left > 0; left--) {
-            several.add(one.apply(from));
-        }
-        return several;
+        return CollectionCodec.readMap(from, ByteReader::text, one);
     }
 }

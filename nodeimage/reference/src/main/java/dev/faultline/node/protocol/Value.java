@@ -1,12 +1,11 @@
 package dev.faultline.node.protocol;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 
 /**
  * The result in a successful response.
@@ -162,21 +161,13 @@ public sealed interface Value {
             case Number.KIND -> new Number(from.signed());
             case Numbers.KIND -> numbers(from);
             case Pair.KIND -> new Pair(from.signed(), from.signed());
-            case Rows.KIND -> new Rows(several(from, Value::numbers));
+            case Rows.KIND -> new Rows(CollectionCodec.readList(from, Value::numbers));
             case Text.KIND -> new Text(from.text());
             default -> throw new MalformedException("no value of kind " + kind);
         };
     }
 
     private static Numbers numbers(ByteReader from) {
-        return new Numbers(several(from, ByteReader::signed));
-    }
-
-    private static <T> List<T> several(ByteReader from, Function<ByteReader, T> one) {
-        List<T> several = new ArrayList<>();
-        for (int left = from.count(); left > 0; left--) {
-            several.add(one.apply(from));
-        }
-        return several;
+        return new Numbers(CollectionCodec.readList(from, ByteReader::signed));
     }
 }

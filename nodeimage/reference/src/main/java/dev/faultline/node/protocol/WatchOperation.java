@@ -1,9 +1,9 @@
 package dev.faultline.node.protocol;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -115,19 +115,15 @@ public sealed interface WatchOperation extends Operation {
     static WatchOperation decode(int kind, ByteReader from) {
         return switch (kind) {
             case Write.KIND -> {
-                List<Change> changes = new ArrayList<>();
-                for (int left = from.count(); left > 0; left--) {
-                    changes.add(new Change(from.signed(), from.optional()));
-                }
+                List<Change> changes =
+                        CollectionCodec.readList(from, each -> new Change(each.signed(), each.optional()));
                 yield new Write(changes);
             }
             case Read.KIND -> new Read();
             case Compact.KIND -> new Compact(from.signed());
             case Poll.KIND -> {
-                List<Cursor> cursors = new ArrayList<>();
-                for (int left = from.count(); left > 0; left--) {
-                    cursors.add(new Cursor(from.optional(), from.signed()));
-                }
+                List<Cursor> cursors =
+                        CollectionCodec.readList(from, each -> new Cursor(each.optional(), each.signed()));
                 yield new Poll(cursors, from.natural());
             }
             default -> throw new MalformedException("no operation of kind " + kind);

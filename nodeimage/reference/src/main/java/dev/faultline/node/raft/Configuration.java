@@ -1,5 +1,6 @@
 package dev.faultline.node.raft;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import java.util.Arrays;
@@ -127,10 +128,7 @@ public record Configuration(
         SortedSet<Integer> voters = read(in);
         SortedSet<Integer> outgoing = read(in);
         SortedSet<Integer> learners = read(in);
-        SortedMap<Integer, String> addresses = new TreeMap<>();
-        for (int left = in.count(); left > 0; left--) {
-            addresses.put(in.natural(), in.text());
-        }
+        SortedMap<Integer, String> addresses = CollectionCodec.readMap(in, ByteReader::natural, ByteReader::text);
         in.end();
         return new Configuration(voters, outgoing, learners, addresses);
     }
@@ -141,11 +139,7 @@ public record Configuration(
     }
 
     private static SortedSet<Integer> read(ByteReader in) {
-        SortedSet<Integer> servers = new TreeSet<>();
-        for (int left = in.count(); left > 0; left--) {
-            servers.add(in.natural());
-        }
-        return servers;
+        return CollectionCodec.readSet(in, ByteReader::natural);
     }
 
     @Override

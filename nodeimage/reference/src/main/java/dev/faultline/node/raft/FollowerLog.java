@@ -6,13 +6,7 @@ import dev.faultline.node.raft.Message.Appended;
 import java.util.List;
 
 /** The follower's handling of AppendEntries (3.5, figure 3.1). */
-final class FollowerLog {
-    private final Server server;
-
-    FollowerLog(Server server) {
-        this.server = server;
-    }
-
+record FollowerLog(Server server) {
     void received(int leader, AppendEntries message) {
         if (message.term() < server.term()) {
             server.send(leader, new Appended(server.term(), false, 0, message.prevIndex(), 0));

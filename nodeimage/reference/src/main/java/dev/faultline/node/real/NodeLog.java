@@ -7,15 +7,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 
 /** The node's log, with one line per message. */
-final class NodeLog {
-    private final int self;
-    private final PrintStream to;
-
-    NodeLog(int self, PrintStream to) {
-        this.self = self;
-        this.to = to;
-    }
-
+record NodeLog(int self, PrintStream to) {
     void log(String line) {
         to.println(Instant.now() + " node " + self + ": " + line.replace('\n', ' '));
     }

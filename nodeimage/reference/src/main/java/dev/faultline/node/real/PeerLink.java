@@ -36,7 +36,6 @@ final class PeerLink {
     private @Nullable Channel channel;
     private long backOffMillis = BACK_OFF_MILLIS_MIN;
     private boolean closed;
-    private long dropped;
 
     PeerLink(EventLoopGroup loop, Hello hello, Address address, RandomGenerator random) {
         this.loop = loop;
@@ -47,11 +46,6 @@ final class PeerLink {
 
     Address address() {
         return address;
-    }
-
-    /** The number of dropped messages. */
-    long dropped() {
-        return dropped;
     }
 
     void connect() {
@@ -84,7 +78,6 @@ final class PeerLink {
 
     void send(byte[] message) {
         if (channel == null || !channel.isWritable()) {
-            dropped++;
             return;
         }
         channel.writeAndFlush(PeerFrame.message(message), channel.voidPromise());

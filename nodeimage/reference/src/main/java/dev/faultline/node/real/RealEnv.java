@@ -10,40 +10,16 @@ import java.util.random.RandomGenerator;
 
 /** The environment of a real process: the machine's clocks, network, disk and random numbers. */
 @SuppressWarnings("FutureReturnValueIgnored") // Steps handles a timer's exception, so its future is not needed.
-final class RealEnv implements Env {
-    private final int self;
-    private final EventLoopGroup loop;
-    private final Steps steps;
-    private final Peers peers;
-    private final Clients clients;
-    private final Storage storage;
-    private final RandomGenerator random;
-    private final NodeLog log;
-
-    RealEnv(
-            int self,
-            EventLoopGroup loop,
-            Steps steps,
-            Peers peers,
-            Clients clients,
-            Storage storage,
-            RandomGenerator random,
-            NodeLog log) {
-        this.self = self;
-        this.loop = loop;
-        this.steps = steps;
-        this.peers = peers;
-        this.clients = clients;
-        this.storage = storage;
-        this.random = random;
-        this.log = log;
-    }
-
-    @Override
-    public int self() {
-        return self;
-    }
-
+record RealEnv(
+        int self,
+        EventLoopGroup loop,
+        Steps steps,
+        Peers peers,
+        Clients clients,
+        Storage storage,
+        RandomGenerator random,
+        NodeLog log)
+        implements Env {
     @Override
     public long wallNanos() {
         Instant now = Instant.now();
@@ -74,16 +50,6 @@ final class RealEnv implements Env {
     @Override
     public void answer(long client, byte[] frame) {
         clients.answer(client, frame);
-    }
-
-    @Override
-    public Storage storage() {
-        return storage;
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return random;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.node.repair;
 import dev.faultline.node.datum.Data;
 import dev.faultline.node.datum.Datum;
 import dev.faultline.node.datum.Stamp;
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
@@ -26,7 +27,8 @@ sealed interface RepairMessage {
     record Compare(long number, SortedMap<Range, Long> digests) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(COMPARE).varint(number), digests, Maps::range, ByteWriter::fixed64);
+            CollectionCodec.write(
+                    to.u8(COMPARE).varint(number), digests, (out, range) -> range.encode(out), ByteWriter::fixed64);
         }
 
         @Override
@@ -40,12 +42,13 @@ sealed interface RepairMessage {
             implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(COMPARED).varint(number), parts, Maps::range, ByteWriter::fixed64);
-            Maps.write(
+            CollectionCodec.write(
+                    to.u8(COMPARED).varint(number), parts, (out, range) -> range.encode(out), ByteWriter::fixed64);
+            CollectionCodec.write(
                     to,
                     keys,
-                    Maps::range,
-                    (out, digests) -> Maps.write(out, digests, ByteWriter::text, ByteWriter::fixed64));
+                    (out, range) -> range.encode(out),
+                    (out, digests) -> CollectionCodec.write(out, digests, ByteWriter::text, ByteWriter::fixed64));
         }
 
         @Override
@@ -60,8 +63,9 @@ sealed interface RepairMessage {
     record Exchange(long number, SortedMap<String, Datum> copies, SortedSet<String> wanted) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(EXCHANGE).varint(number), copies, ByteWriter::text, Maps::datum);
-            Maps.write(to, wanted, ByteWriter::text);
+            CollectionCodec.write(
+                    to.u8(EXCHANGE).varint(number), copies, ByteWriter::text, (out, datum) -> Data.encode(datum, out));
+            CollectionCodec.write(to, wanted, ByteWriter::text);
         }
 
         @Override
@@ -74,7 +78,8 @@ sealed interface RepairMessage {
     record Exchanged(long number, SortedMap<String, Datum> copies) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(EXCHANGED).varint(number), copies, ByteWriter::text, Maps::datum);
+            CollectionCodec.write(
+                    to.u8(EXCHANGED).varint(number), copies, ByteWriter::text, (out, datum) -> Data.encode(datum, out));
         }
 
         @Override
@@ -87,7 +92,8 @@ sealed interface RepairMessage {
     record Deleted(long number, SortedMap<String, Stamp> tombstones) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(DELETED).varint(number), tombstones, ByteWriter::text, Maps::stamp);
+            CollectionCodec.write(
+                    to.u8(DELETED).varint(number), tombstones, ByteWriter::text, (out, stamp) -> stamp.encode(out));
         }
 
         @Override
@@ -113,8 +119,8 @@ sealed interface RepairMessage {
     record Forget(SortedMap<String, Stamp> tombstones, SortedSet<Integer> known) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
-            Maps.write(to.u8(FORGET), tombstones, ByteWriter::text, Maps::stamp);
-            Maps.write(to, known, (out, node) -> out.varint(node));
+            CollectionCodec.write(to.u8(FORGET), tombstones, ByteWriter::text, (out, stamp) -> stamp.encode(out));
+            CollectionCodec.write(to, known, (out, node) -> out.varint(node));
         }
 
         @Override
@@ -126,26 +132,30 @@ sealed interface RepairMessage {
     static RepairMessage decode(ByteReader from) {
         int kind = from.u8();
         return switch (kind) {
-            case COMPARE -> new Compare(from.varint(), Maps.read(from, Range::decode, ByteReader::fixed64));
+            case COMPARE ->
+                new Compare(from.varint(), CollectionCodec.readMap(from, Range::decode, ByteReader::fixed64));
             case COMPARED ->
                 new Compared(
                         from.varint(),
-                        Maps.read(from, Range::decode, ByteReader::fixed64),
-                        Maps.read(from, Range::decode, keys -> Maps.read(keys, ByteReader::text, ByteReader::fixed64)));
-            case EXCHANGE -> new Exchange(from.varint(), copies(from), Maps.read(from, ByteReader::text));
+                        CollectionCodec.readMap(from, Range::decode, ByteReader::fixed64),
+                        CollectionCodec.readMap(
+                                from,
+                                Range::decode,
+                                keys -> CollectionCodec.readMap(keys, ByteReader::text, ByteReader::fixed64)));
+            case EXCHANGE -> new Exchange(from.varint(), copies(from), CollectionCodec.readSet(from, ByteReader::text));
             case EXCHANGED -> new Exchanged(from.varint(), copies(from));
             case DELETED -> new Deleted(from.varint(), tombstones(from));
             case KNOWN -> new Known(from.varint());
-            case FORGET -> new Forget(tombstones(from), Maps.read(from, ByteReader::natural));
+            case FORGET -> new Forget(tombstones(from), CollectionCodec.readSet(from, ByteReader::natural));
             default -> throw new MalformedException("no message of repair of kind " + kind);
         };
     }
 
     private static SortedMap<String, Datum> copies(ByteReader from) {
-        return Maps.read(from, ByteReader::text, Data::decode);
+        return CollectionCodec.readMap(from, ByteReader::text, Data::decode);
     }
 
     private static SortedMap<String, Stamp> tombstones(ByteReader from) {
-        return Maps.read(from, ByteReader::text, Stamp::decode);
+        return CollectionCodec.readMap(from, ByteReader::text, Stamp::decode);
     }
 }

@@ -2,6 +2,7 @@ package dev.faultline.node.replicas;
 
 import dev.faultline.node.datum.Data;
 import dev.faultline.node.datum.Datum;
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
@@ -99,11 +100,7 @@ sealed interface CopyMessage extends Message {
     }
 
     static SortedMap<String, Datum> copies(ByteReader from) {
-        SortedMap<String, Datum> copies = new TreeMap<>();
-        for (int left = from.count(); left > 0; left--) {
-            copies.put(from.text(), Data.decode(from));
-        }
-        return copies;
+        return CollectionCodec.readMap(from, ByteReader::text, Data::decode);
     }
 
     static CopyMessage decode(int kind, ByteReader from) {

@@ -1,5 +1,6 @@
 package dev.faultline.node.replicas;
 
+import dev.faultline.node.internal.CollectionCodec;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import java.util.Collections;
@@ -50,10 +51,7 @@ record Epoch(long number, SortedMap<Integer, Long> members, SortedSet<Integer> b
 
     static Epoch decode(ByteReader from) {
         long number = from.varint();
-        SortedMap<Integer, Long> members = new TreeMap<>();
-        for (int left = from.count(); left > 0; left--) {
-            members.put(from.natural(), from.varint());
-        }
+        SortedMap<Integer, Long> members = CollectionCodec.readMap(from, ByteReader::natural, ByteReader::varint);
         return new Epoch(number, members, nodes(from));
     }
 
@@ -63,11 +61,7 @@ record Epoch(long number, SortedMap<Integer, Long> members, SortedSet<Integer> b
     }
 
     static SortedSet<Integer> nodes(ByteReader from) {
-        SortedSet<Integer> nodes = new TreeSet<>();
-        for (int left = from.count(); left > 0; left--) {
-            nodes.add(from.natural());
-        }
-        return nodes;
+        return CollectionCodec.readSet(from, ByteReader::natural);
     }
 
     @Override

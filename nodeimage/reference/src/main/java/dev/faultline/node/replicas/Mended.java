@@ -12,19 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Exposes this node's replicas to anti-entropy repair. */
-final class Mended implements Copies {
-    private final int self;
-    private final CopyStore store;
-    private final Epochs epochs;
-    private final Stamps stamps;
-
-    Mended(int self, CopyStore store, Epochs epochs, Stamps stamps) {
-        this.self = self;
-        this.store = store;
-        this.epochs = epochs;
-        this.stamps = stamps;
-    }
-
+record Mended(int self, CopyStore store, Epochs epochs, Stamps stamps) implements Copies {
     @Override
     public Map<String, Datum> held() {
         return Collections.unmodifiableMap(store.of(self));

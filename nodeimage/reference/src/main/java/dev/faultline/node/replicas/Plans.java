@@ -16,17 +16,7 @@ import dev.faultline.node.protocol.Value;
 import org.jspecify.annotations.Nullable;
 
 /** Translates client operations into plans. */
-final class Plans {
-    private final ReplicaOptions options;
-    private final Stamps stamps;
-    private final int self;
-
-    Plans(int self, ReplicaOptions options, Stamps stamps) {
-        this.self = self;
-        this.options = options;
-        this.stamps = stamps;
-    }
-
+record Plans(int self, ReplicaOptions options, Stamps stamps) {
     /**
      * Returns the plan for an operation.
      *

@@ -1,5 +1,6 @@
 package dev.faultline.nightly.internal;
 
+import dev.faultline.harness.internal.FileTrees;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
@@ -50,11 +51,8 @@ public record Expectation(Optional<Pattern> symptom, int tries, Optional<Pattern
     }
 
     private static boolean isLogged(Pattern signature, Path logs) {
-        if (!Files.isDirectory(logs)) {
-            return false;
-        }
-        try (Stream<Path> files = Files.walk(logs)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+        try {
+            for (Path file : FileTrees.files(logs)) {
                 // Logs can hold any bytes, and this character set rejects none.
                 try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
                     if (lines.anyMatch(signature.asPredicate())) {

@@ -18,22 +18,15 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks that the cluster has recovered: every member answers a read, and all agree on leader and term. */
-final class Recovery {
+/**
+ * Checks that the cluster has recovered: every member answers a read, and all agree on leader and term.
+ *
+ * @param timeout how long a read may take
+ */
+record Recovery(SingleLeader system, Cluster cluster, Duration timeout) {
     static final String CRITERION = "every member answers a read, and all agree on leader and term";
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final String NO_LEADER = "0/";
-
-    private final SingleLeader system;
-    private final Cluster cluster;
-    private final Duration timeout;
-
-    /** @param timeout how long a read may take */
-    Recovery(SingleLeader system, Cluster cluster, Duration timeout) {
-        this.system = system;
-        this.cluster = cluster;
-        this.timeout = timeout;
-    }
 
     /** Returns why the cluster has not recovered, or empty if it has. */
     Optional<String> missing() {

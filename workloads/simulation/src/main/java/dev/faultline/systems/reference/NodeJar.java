@@ -1,6 +1,8 @@
 package dev.faultline.systems.reference;
 
+import dev.faultline.harness.internal.FileTrees;
 import dev.faultline.harness.internal.NewerLibrary;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.node.real.Main;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -10,7 +12,6 @@ import io.netty.resolver.AddressResolver;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -23,7 +24,6 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.stream.Stream;
 
 /**
  * The runnable jar of the node programs that are on this class path, so that nodes run the very classes that a simulation would, whether
@@ -58,15 +58,13 @@ final class NodeJar {
     }
 
     private static byte[] make() {
-        try {
+        return UncheckedIo.get("the node programs cannot be read", () -> {
             Map<String, byte[]> files = new TreeMap<>();
             for (Class<?> needed : NEEDED) {
                 collect(home(needed), files);
             }
             return jar(files);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the node programs cannot be read: " + e.getMessage(), e);
-        }
+        });
     }
 
     private static Path home(Class<?> needed) {
@@ -90,14 +88,8 @@ final class NodeJar {
 
     private static void collectBelow(Path root, Map<String, byte[]> files) throws IOException {
         for (String name : PACKAGES) {
-            Path folder = root.resolve(name);
-            if (!Files.isDirectory(folder)) {
-                continue;
-            }
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path file : all.filter(Files::isRegularFile).toList()) {
-                    files.putIfAbsent(root.relativize(file).toString(), Files.readAllBytes(file));
-                }
+            for (Path file : FileTrees.files(root.resolve(name))) {
+                files.putIfAbsent(root.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
     }

@@ -4,13 +4,7 @@ import dev.faultline.harness.client.Counters;
 import dev.faultline.node.protocol.CounterOperation;
 
 /** The counter client of the reference clusters. */
-final class ProtocolCounters implements Counters {
-    private final ProtocolClient client;
-
-    ProtocolCounters(ProtocolClient client) {
-        this.client = client;
-    }
-
+record ProtocolCounters(ProtocolClient client) implements Counters {
     @Override
     public void add(String name, long delta) throws Exception {
         client.perform(new CounterOperation.Add(name, delta));

@@ -5,13 +5,7 @@ import dev.faultline.node.protocol.QueueOperation;
 import org.jspecify.annotations.Nullable;
 
 /** The queue client of the reference clusters. */
-final class ProtocolQueues implements Queues {
-    private final ProtocolClient client;
-
-    ProtocolQueues(ProtocolClient client) {
-        this.client = client;
-    }
-
+record ProtocolQueues(ProtocolClient client) implements Queues {
     @Override
     public void enqueue(String queue, long value) throws Exception {
         client.perform(new QueueOperation.Enqueue(queue, value));

@@ -8,19 +8,12 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The register and membership client of the reference clusters. */
-final class ProtocolRegisters implements Memberships {
-    private final ProtocolClient client;
-    private final IntFunction<String> addresses;
-
-    /**
-     * @param addresses maps a node's number to its peer address
-     */
-    ProtocolRegisters(ProtocolClient client, IntFunction<String> addresses) {
-        this.client = client;
-        this.addresses = addresses;
-    }
-
+/**
+ * The register and membership client of the reference clusters.
+ *
+ * @param addresses maps a node's number to its peer address
+ */
+record ProtocolRegisters(ProtocolClient client, IntFunction<String> addresses) implements Memberships {
     @Override
     public @Nullable Long read(String key) throws Exception {
         return Values.numberOrNull(client.perform(new RegisterOperation.Read(key)));

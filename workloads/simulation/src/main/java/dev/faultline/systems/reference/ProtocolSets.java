@@ -5,14 +5,8 @@ import dev.faultline.node.protocol.SetOperation;
 import java.util.Collection;
 
 /** The set client of the reference clusters. It uses a single set. */
-final class ProtocolSets implements Sets {
+record ProtocolSets(ProtocolClient client) implements Sets {
     private static final String NAME = "set";
-
-    private final ProtocolClient client;
-
-    ProtocolSets(ProtocolClient client) {
-        this.client = client;
-    }
 
     @Override
     public void add(long element) throws Exception {

@@ -6,13 +6,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Tasks that the leader gives to nodes. */
-final class ProtocolTasks implements Tasks {
-    private final ProtocolClient client;
-
-    ProtocolTasks(ProtocolClient client) {
-        this.client = client;
-    }
-
+record ProtocolTasks(ProtocolClient client) implements Tasks {
     @Override
     public void submit(long id) throws Exception {
         client.perform(new TaskOperation.Submit(id));

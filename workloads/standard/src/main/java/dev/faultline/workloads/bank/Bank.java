@@ -217,11 +217,6 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     }
 
     @Override
-    public int group(int nodes) {
-        return 1;
-    }
-
-    @Override
     public Generator operations(Shape shape, Options options) {
         int accounts = Math.toIntExact(options.number("accounts"));
         KeyDistribution distribution = KeyDistribution.of(options);

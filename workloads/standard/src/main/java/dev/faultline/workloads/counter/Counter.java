@@ -172,11 +172,6 @@ public final class Counter implements Workload<Counters> {
     }
 
     @Override
-    public Set<String> reads() {
-        return Set.of("read");
-    }
-
-    @Override
     public boolean canBeRouted(Options options) {
         return true;
     }

@@ -128,11 +128,6 @@ public final class Lock implements Workload<LockClient> {
     }
 
     @Override
-    public Set<String> reads() {
-        return Set.of("read");
-    }
-
-    @Override
     public Set<String> answers() {
         return Set.of(LockClient.HELD, LockClient.EXPIRED, LockClient.FENCED);
     }

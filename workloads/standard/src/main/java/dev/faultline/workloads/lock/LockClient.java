@@ -12,20 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One client's connection, and how it uses locks. */
-final class LockClient implements Service {
+record LockClient(Locks locks, Duration lease, boolean fenced) implements Service {
     static final String HELD = "another one holds it";
     static final String EXPIRED = "the lease had run out";
     static final String FENCED = "refused: written under a newer token";
-
-    private final Locks locks;
-    private final Duration lease;
-    private final boolean fenced;
-
-    LockClient(Locks locks, Duration lease, boolean fenced) {
-        this.locks = locks;
-        this.lease = lease;
-        this.fenced = fenced;
-    }
 
     /**
      * Performs an operation. Values are {@code [lock v]}, as {@link dev.faultline.checkers.lock.MutualExclusion}

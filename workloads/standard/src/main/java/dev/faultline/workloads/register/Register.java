@@ -330,11 +330,6 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
     }
 
     @Override
-    public Set<String> reads() {
-        return Set.of("read");
-    }
-
-    @Override
     public Set<String> answers() {
         return Set.of(MISMATCH);
     }

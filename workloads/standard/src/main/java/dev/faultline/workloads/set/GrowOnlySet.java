@@ -133,11 +133,6 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
     }
 
     @Override
-    public int group(int nodes) {
-        return 1;
-    }
-
-    @Override
     public Generator operations(Shape shape, Options options) {
         long first = Numbering.firstElement(options);
         return repeat(turn -> new Operation("add", first + turn.ordinal()));
@@ -238,11 +233,6 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
     @Override
     public Set<String> functions() {
         return Set.of("add", "read");
-    }
-
-    @Override
-    public Set<String> reads() {
-        return Set.of("read");
     }
 
     @Override

@@ -106,11 +106,6 @@ public final class TasksOnce implements Workload<Tasks>, ExpectsFinalState, Spre
     }
 
     @Override
-    public int group(int nodes) {
-        return 1;
-    }
-
-    @Override
     public Generator operations(Shape shape, Options options) {
         return repeat(turn -> new Operation("submit", turn.ordinal()));
     }

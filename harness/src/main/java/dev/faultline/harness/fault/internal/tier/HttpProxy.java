@@ -16,7 +16,7 @@ import java.util.Optional;
  * connections. It forwards other protocols as plain TCP. It never answers for a server that is down: the caller sees
  * its connection closed, as it does without HAProxy. The script {@code http-faults.lua} holds the active faults.
  */
-final class HttpProxy {
+record HttpProxy(Node node) {
     /** Each route has a loopback address of its own with this port. Toxiproxy's ports end below it. */
     private static final int PORT = 32_001;
 
@@ -64,12 +64,6 @@ final class HttpProxy {
               http-request use-service lua.answer if { var(txn.answer) -m found }
               server target %3$s
             """;
-
-    private final Node node;
-
-    HttpProxy(Node node) {
-        this.node = node;
-    }
 
     /** Whether the link passes a proxy. In a system with groups, only the calls between them do. */
     static boolean carries(Link link, Topology topology) {

@@ -7,11 +7,8 @@ import com.github.dockerjava.api.model.MountType;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.internal.Timeouts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -91,10 +88,6 @@ public final class AssertionCollector implements Neighbour {
     }
 
     private static List<String> script(String action) {
-        try (InputStream in = Objects.requireNonNull(AssertionCollector.class.getResourceAsStream("collect.sh"))) {
-            return List.of("bash", "-c", new String(in.readAllBytes(), StandardCharsets.UTF_8), "collect.sh", action);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return List.of("bash", "-c", Resources.text(AssertionCollector.class, "collect.sh"), "collect.sh", action);
     }
 }

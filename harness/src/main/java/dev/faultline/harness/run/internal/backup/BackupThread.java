@@ -43,7 +43,7 @@ public final class BackupThread implements AutoCloseable {
         this.field = field;
         this.origin = origin;
         this.task = new FutureTask<>(() -> take(at, limit));
-        Daemons.create("backup", task).start();
+        Daemons.start("backup", task);
     }
 
     private Result take(Duration at, Duration limit) throws InterruptedException {

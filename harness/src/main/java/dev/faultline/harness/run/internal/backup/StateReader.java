@@ -23,18 +23,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the workload's whole state on every node that clients connect to, until the answers have settled. */
-public final class StateReader {
+/**
+ * Reads the workload's whole state on every node that clients connect to, until the answers have settled.
+ *
+ * @param limit how long the answers may go on changing
+ */
+public record StateReader(
+        List<Node> nodes,
+        Connector connector,
+        RestoreChecker checker,
+        Clock clock,
+        Duration limit,
+        BooleanSupplier stopped) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** How long a node gets to catch up, and a restore that goes on in the background may stall. Some standbys never answer. */
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(5);
-
-    private final List<Node> nodes;
-    private final Connector connector;
-    private final RestoreChecker checker;
-    private final Clock clock;
-    private final Duration limit;
-    private final BooleanSupplier stopped;
 
     /** Opens a client of the workload. */
     @FunctionalInterface
@@ -58,22 +61,6 @@ public final class StateReader {
             states.forEach((state, nodes) -> stored.add(new State(nodes, Edn.print(state))));
             return stored;
         }
-    }
-
-    /** @param limit how long the answers may go on changing */
-    public StateReader(
-            List<Node> nodes,
-            Connector connector,
-            RestoreChecker checker,
-            Clock clock,
-            Duration limit,
-            BooleanSupplier stopped) {
-        this.nodes = nodes;
-        this.connector = connector;
-        this.checker = checker;
-        this.clock = clock;
-        this.limit = limit;
-        this.stopped = stopped;
     }
 
     /**

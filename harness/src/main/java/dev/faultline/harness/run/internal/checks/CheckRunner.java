@@ -276,7 +276,7 @@ public final class CheckRunner implements Participant {
     /** The check runs on another thread, because a lambda may ignore both its timeout and an interrupt. */
     Answer evaluate(NamedCheck check, Callable<Answer> probe) {
         FutureTask<Answer> answer = new FutureTask<>(probe);
-        Daemons.create("faultline-check", answer).start();
+        Daemons.start("faultline-check", answer);
         try {
             // A script may run twice for its baseline.
             Duration limit = check.timeout().multipliedBy(hasBaselines ? 1 : 2);

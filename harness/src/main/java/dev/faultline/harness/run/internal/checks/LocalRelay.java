@@ -2,11 +2,11 @@ package dev.faultline.harness.run.internal.checks;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -36,17 +36,15 @@ final class LocalRelay implements TrafficMeter {
     LocalRelay(Node node, Clock clock, Consumer<Sample> samples, HttpCounts http) {
         this.node = node;
         this.http = http;
-        try {
-            listener = new ServerSocket(0, BACKLOG, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot open a port for the load: " + e.getMessage(), e);
-        }
+        listener = UncheckedIo.get(
+                "cannot open a port for the load",
+                () -> new ServerSocket(0, BACKLOG, InetAddress.getByAddress(new byte[] {127, 0, 0, 1})));
         inBackground(this::accept);
         inBackground(() -> sample(clock, samples));
     }
 
     private static void inBackground(Runnable task) {
-        Daemons.create("faultline-load-relay", task).start();
+        Daemons.start("faultline-load-relay", task);
     }
 
     @Override

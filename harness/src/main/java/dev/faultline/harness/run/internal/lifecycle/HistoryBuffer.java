@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryBuilder;
 import dev.faultline.checkers.history.HistoryWriter;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -94,12 +95,8 @@ public final class HistoryBuffer {
     }
 
     void close() {
-        try {
-            if (writer != null) {
-                writer.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("the history cannot be closed: " + e.getMessage(), e);
+        if (writer != null) {
+            UncheckedIo.run("the history cannot be closed", writer::close);
         }
     }
 

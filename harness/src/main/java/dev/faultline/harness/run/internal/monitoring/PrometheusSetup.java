@@ -9,6 +9,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.internal.Durations;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
 import dev.faultline.harness.run.internal.monitoring.Hosts.Host;
@@ -24,7 +25,6 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -141,11 +141,8 @@ final class PrometheusSetup {
     /** The line that names the mistake is followed by many others. */
     private static String log(Guests guests, PrometheusContainer container) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
-        try {
-            guests.copyLog(container.name(), LOG_LINES_MAX, log);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the log of Prometheus: " + e.getMessage(), e);
-        }
+        UncheckedIo.run(
+                "cannot read the log of Prometheus", () -> guests.copyLog(container.name(), LOG_LINES_MAX, log));
         return log.toString(StandardCharsets.UTF_8);
     }
 

@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.BinarySearch;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.internal.UnknownNode;
 import java.util.Collection;
@@ -39,17 +40,9 @@ public final class Successes {
 
     /** The operations that completed in this range, both ends included. */
     Stream<Operation> completed(long from, long to) {
-        int low = 0;
-        int high = byCompletion.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (byCompletion.get(middle).completedAt() < from) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return byCompletion.subList(low, byCompletion.size()).stream()
+        int first = BinarySearch.first(
+                byCompletion.size(), at -> byCompletion.get(at).completedAt() >= from);
+        return byCompletion.subList(first, byCompletion.size()).stream()
                 .takeWhile(operation -> operation.completedAt() <= to);
     }
 

@@ -17,28 +17,16 @@ import java.util.stream.Stream;
 /**
  * Chooses the changes to the shard map. To keep data moving during a test, it makes a random change at a fixed interval.
  * After a group has joined or left, it rebalances.
+ *
+ * @param controller makes a change, and then runs the action
  */
-final class Balancer {
-
+record Balancer(
+        Term term,
+        Supplier<ShardMap> current,
+        BiConsumer<ShardMap.Change, Runnable> controller,
+        ShardedOptions options) {
     private static final List<Resharding> KINDS =
             List.of(Resharding.SPLIT, Resharding.MERGE, Resharding.MOVE, Resharding.GROUPS);
-
-    private final Term term;
-    private final Supplier<ShardMap> current;
-    private final BiConsumer<ShardMap.Change, Runnable> controller;
-    private final ShardedOptions options;
-
-    /** @param controller makes a change, and then runs the action */
-    Balancer(
-            Term term,
-            Supplier<ShardMap> current,
-            BiConsumer<ShardMap.Change, Runnable> controller,
-            ShardedOptions options) {
-        this.term = term;
-        this.current = current;
-        this.controller = controller;
-        this.options = options;
-    }
 
     /** An earlier leader may have failed while it was rebalancing. */
     void start() {

@@ -10,20 +10,11 @@ import java.util.List;
  * A data group's side of sagas. With each action and compensation it records the state of the step, in the same shard and
  * the same log entry. That record makes both idempotent, and stops an action that arrives after its compensation.
  */
-final class SagaSteps {
-
+record SagaSteps(Shards shards, ShardedOptions options) {
     private static final long NOT_RUN = 0;
     private static final long DONE = 1;
     private static final long REFUSED = 2;
     private static final long COMPENSATED = 3;
-
-    private final Shards shards;
-    private final ShardedOptions options;
-
-    SagaSteps(Shards shards, ShardedOptions options) {
-        this.shards = shards;
-        this.options = options;
-    }
 
     Outcome act(long saga, Request.Step step) {
         Key marker = marker(saga, step);

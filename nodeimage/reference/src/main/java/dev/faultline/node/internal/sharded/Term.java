@@ -41,10 +41,6 @@ final class Term {
         over = true;
     }
 
-    int group() {
-        return env.group();
-    }
-
     Env env() {
         return env.node();
     }

@@ -20,17 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Runs Porcupine, a linearizability checker in Go, for comparison. Its small wrapper program needs a Go toolchain to
  * build.
  */
-final class Porcupine {
+record Porcupine(Path program, Path folder) {
     private static final Set<String> MODELS = Set.of("register", "cas-register", "kv");
     private static final int BUILD_SECONDS = 180;
-
-    private final Path program;
-    private final Path folder;
-
-    private Porcupine(Path program, Path folder) {
-        this.program = program;
-        this.folder = folder;
-    }
 
     /**
      * Builds the program.

@@ -10,18 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Times {@code faultline check} as a user does: a new process that starts, reads, checks and explains. */
-final class WholeProcess {
+record WholeProcess(Duration limit) {
     /** A JVM that cannot start exits with 1 too, so the verdict is taken from the output. */
     private static final Pattern VERDICT = Pattern.compile("  (valid|invalid|unknown)  \\d+ operations");
 
     /** What starting and exiting may add to the time limit before the process is killed. */
     private static final Duration GRACE = Duration.ofSeconds(60);
-
-    private final Duration limit;
-
-    private WholeProcess(Duration limit) {
-        this.limit = limit;
-    }
 
     /** Makes one check that is not timed, because the launcher prepares a class-data archive on its first. */
     static WholeProcess prepared(Duration limit, Path folder) throws IOException, InterruptedException {

@@ -23,17 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code check --master}. Several histories are distributed as whole files, and a single or large history is
  * split.
  */
-final class CheckElsewhere {
-    private final CheckCommand command;
-    private final FileCheck here;
-    private final @Nullable Explanations explanations;
-
-    CheckElsewhere(CheckCommand command, FileCheck here, @Nullable Explanations explanations) {
-        this.command = command;
-        this.here = here;
-        this.explanations = explanations;
-    }
-
+record CheckElsewhere(
+        CheckCommand command, FileCheck here, @Nullable Explanations explanations) {
     /** Checks the files and returns the worst exit code. Spark's log is kept only after a failure. */
     int judge(List<Path> files) throws IOException, InterruptedException {
         File log = Files.createTempFile("faultline-spark-", ".log").toFile();

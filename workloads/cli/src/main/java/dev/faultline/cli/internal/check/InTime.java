@@ -26,7 +26,7 @@ final class InTime {
      */
     static <T> T perform(Duration left, Supplier<T> work, Supplier<T> otherwise) {
         FutureTask<T> task = new FutureTask<>(work::get);
-        Daemons.create("limited", task).start();
+        Daemons.start("limited", task);
         try {
             return task.get(Math.max(0, left.toNanos()) + GRACE.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

@@ -36,17 +36,7 @@ import java.util.stream.Stream;
  * again locally to produce the usual explanation. If the parts cannot decide the verdict, the whole history is checked
  * locally.
  */
-final class SpreadCheck {
-    private final Machines machines;
-    private final CheckCommand command;
-    private final FileCheck here;
-
-    SpreadCheck(Machines machines, CheckCommand command, FileCheck here) {
-        this.machines = machines;
-        this.command = command;
-        this.here = here;
-    }
-
+record SpreadCheck(Machines machines, CheckCommand command, FileCheck here) {
     /**
      * Which operations must stay together; empty if the history cannot be split. For example, causal consistency can
      * hold for each key but not for the whole. Sequential consistency is always checked per key.

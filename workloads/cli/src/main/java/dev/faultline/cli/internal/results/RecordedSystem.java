@@ -57,9 +57,4 @@ record RecordedSystem(String name, List<Option> options) implements SystemUnderT
     public Optional<String> recovered(Cluster cluster, Duration timeout) {
         return Optional.of("not here");
     }
-
-    @Override
-    public List<String> logs() {
-        return List.of();
-    }
 }

@@ -16,6 +16,7 @@ import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.internal.BugException;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Runner;
@@ -23,8 +24,6 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,12 +106,10 @@ final class CapacityRuns {
             console.line("  " + String.join(System.lineSeparator() + "    ", record.summary(scenario)));
         }
         Path run = Path.of(record.scenarios().get(0).run());
-        try {
+        UncheckedIo.run("cannot write the page", () -> {
             String name = run.getName(1) + "-" + run.getFileName();
             console.line("page:  " + Places.fromHere(CapacityPage.write(record, results.resolve("capacity"), name)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the page: " + e.getMessage(), e);
-        }
+        });
         console.command("again: " + ResultsOption.addedTo(command, results));
         return ExitCode.of(record.verdict());
     }

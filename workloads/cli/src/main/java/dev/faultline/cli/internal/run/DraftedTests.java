@@ -3,6 +3,7 @@ package dev.faultline.cli.internal.run;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.internal.Digests;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -106,11 +107,7 @@ public final class DraftedTests implements Draft.Tests {
     }
 
     private static void remove(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + file + ": " + e.getMessage(), e);
-        }
+        UncheckedIo.run("cannot remove " + file, () -> Files.deleteIfExists(file));
     }
 
     private static String name(byte[] schedule) {

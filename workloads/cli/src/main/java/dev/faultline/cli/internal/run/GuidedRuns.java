@@ -18,21 +18,7 @@ import java.util.Map;
  * Runs a guided search in simulation. Its schedules may leave too little to check, so an unknown run is counted, but is
  * not stored and does not fail the test.
  */
-final class GuidedRuns {
-    private final TestOptions options;
-    private final Path results;
-    private final Console console;
-    private final StopCondition until;
-    private final VerdictKind expected;
-
-    GuidedRuns(TestOptions options, Path results, Console console, StopCondition until, VerdictKind expected) {
-        this.options = options;
-        this.results = results;
-        this.console = console;
-        this.until = until;
-        this.expected = expected;
-    }
-
+record GuidedRuns(TestOptions options, Path results, Console console, StopCondition until, VerdictKind expected) {
     /** Searches, and returns the outcome of every run. */
     List<Outcome> execute(Test test, Provider provider, int cores) throws InterruptedException {
         VerdictKind wanted = expected;

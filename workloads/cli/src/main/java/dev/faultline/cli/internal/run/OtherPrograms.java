@@ -22,19 +22,7 @@ import java.util.Optional;
  * Handles a replay that the current node programs cannot reproduce. It reports whether the same seed and the same
  * faults still cause a failure, and can print the stored trace.
  */
-final class OtherPrograms {
-    private final ReplayRecord recorded;
-    private final Optional<RunFolder> folder;
-    private final Clock clock;
-    private final Console console;
-
-    OtherPrograms(ReplayRecord recorded, Optional<RunFolder> folder, Clock clock, Console console) {
-        this.recorded = recorded;
-        this.folder = folder;
-        this.clock = clock;
-        this.console = console;
-    }
-
+record OtherPrograms(ReplayRecord recorded, Optional<RunFolder> folder, Clock clock, Console console) {
     /** Names the recorded and the current versions. */
     static String describe(ReplayRecord recorded, Test test) {
         return "recorded by version " + recorded.programVersion() + " of the node programs (Faultline "

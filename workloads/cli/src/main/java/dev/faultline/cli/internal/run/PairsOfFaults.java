@@ -6,6 +6,7 @@ import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.catalogue.FaultChain;
 import dev.faultline.harness.fault.catalogue.FaultShape;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.Test;
@@ -19,8 +20,6 @@ import dev.faultline.pairs.ChainedTest;
 import dev.faultline.pairs.PairRuns;
 import dev.faultline.pairs.PairsRecord;
 import dev.faultline.pairs.PairsRecord.Tried;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,11 +70,8 @@ final class PairsOfFaults {
     }
 
     private static Path folder(Path results) {
-        try {
-            return Files.createDirectories(results.resolve("pairs"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot create " + results.resolve("pairs") + ": " + e.getMessage(), e);
-        }
+        return UncheckedIo.get(
+                "cannot create " + results.resolve("pairs"), () -> Files.createDirectories(results.resolve("pairs")));
     }
 
     /** Runs until the time is up or all pairs are tested, and returns the worst exit code. */

@@ -17,13 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Measures how soon after each fault the nodes that accepted writes since the previous fault do so again. The other
  * nodes may be read-only replicas. If only one node accepted writes, it was the leader, and any node may replace it.
  */
-final class ServingAgain {
-    private final CallTable calls;
-
-    ServingAgain(CallTable calls) {
-        this.calls = calls;
-    }
-
+record ServingAgain(CallTable calls) {
     /**
      * The nanoseconds from the end of each heal, by the fault's name. A fault is missing if writes did not resume.
      *

@@ -9,6 +9,7 @@ import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.Console;
@@ -31,8 +32,6 @@ import dev.faultline.shrink.FewerFaults;
 import dev.faultline.shrink.FewerFaults.Left;
 import dev.faultline.shrink.Harm;
 import dev.faultline.shrink.Remains;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,13 +169,11 @@ final class ShrunkSchedule {
     /** Writes the schedule to a permanent file, because the run's command refers to it. */
     private Path written(List<Scheduled> faults) {
         String name = Objects.requireNonNull(run.path().toAbsolutePath().getFileName()) + "-" + tries + ".json";
-        try {
+        return UncheckedIo.get("cannot write to " + results, () -> {
             Path file = Files.createDirectories(results.resolve("shrink")).resolve(name);
             ScheduleFile.write(file, faults);
             return file;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to " + results + ": " + e.getMessage(), e);
-        }
+        });
     }
 
     /** A trap springs at some time after it is armed, and a run without faults needs time for its violation. */
@@ -202,11 +199,7 @@ final class ShrunkSchedule {
         Left left = found.get();
         RunFolder kept = new RunFolder(Objects.requireNonNull(failing.get(left.faults())));
         ShrinkOrigin.write(run, kept);
-        try {
-            Report.write(kept);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> Report.write(kept));
         kept.finished();
         smallestRun = kept;
         console.line("result: " + Remains.of(left.faults()));

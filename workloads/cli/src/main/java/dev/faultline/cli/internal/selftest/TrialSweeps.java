@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.selftest;
 
 import dev.faultline.cli.internal.run.TestOptions;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.NamedTest;
@@ -10,8 +11,6 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.sweep.Outcome;
 import dev.faultline.sweep.SweepExecutor;
 import dev.faultline.trial.TrialLine;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -104,12 +103,10 @@ final class TrialSweeps {
             return named;
         }
         Path file = kept.resolve("trial").resolve(word.substring(1) + ".json");
-        try {
+        UncheckedIo.run("cannot write " + file, () -> {
             Files.createDirectories(kept.resolve("trial"));
             Files.write(file, TrialLine.schedule(word.substring(1)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-        }
+        });
         return file;
     }
 }

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.internal.StampedLine;
 import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.Api;
 import dev.faultline.kubernetes.internal.pods.OwnPods;
@@ -19,7 +20,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,16 +274,14 @@ final class Diagnostics {
         folder().filter(any -> !text.isEmpty())
                 .map(folder -> folder.resolve(name))
                 .ifPresent(file -> {
-                    try {
+                    UncheckedIo.run("cannot write " + file, () -> {
                         Files.createDirectories(Objects.requireNonNull(file.getParent()));
                         if (name.endsWith(".log")) {
                             writeLog(file, text);
                         } else {
                             Files.writeString(file, Secrets.mask(text));
                         }
-                    } catch (IOException e) {
-                        throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-                    }
+                    });
                 });
     }
 }

@@ -18,22 +18,10 @@ import org.slf4j.LoggerFactory;
  * Binds each node to the pod that has replaced its previous one, whatever caused the replacement. While a step of a
  * fault runs, only that step can bind nodes.
  */
-final class Succession {
+record Succession(Site site, Placement placement, List<PodNode> nodes, PodNetwork network) {
     static final Duration POLL = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
-
-    private final Site site;
-    private final Placement placement;
-    private final List<PodNode> nodes;
-    private final PodNetwork network;
-
-    Succession(Site site, Placement placement, List<PodNode> nodes, PodNetwork network) {
-        this.site = site;
-        this.placement = placement;
-        this.nodes = nodes;
-        this.network = network;
-    }
 
     /** Runs a step of a fault. Meanwhile only that step can bind nodes. */
     synchronized <T> T during(Supplier<T> step) {

@@ -2,8 +2,8 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -35,7 +35,7 @@ final class Tunnel implements AutoCloseable {
         } catch (IOException e) {
             throw new ProviderException("cannot listen on " + LOOPBACK + ": " + e.getMessage(), e);
         }
-        Daemons.create("faultline-tunnel", this::accept).start();
+        Daemons.start("faultline-tunnel", this::accept);
     }
 
     InetSocketAddress entrance() {
@@ -65,10 +65,6 @@ final class Tunnel implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(server::close);
     }
 }

@@ -1,11 +1,11 @@
 package dev.faultline.systems.simulated.internal;
 
 import dev.faultline.harness.internal.Digests;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -27,12 +27,9 @@ public final class CodeDigest {
     private static final ClassValue<String> OF_CLASS = new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> root) {
-            try {
-                return digest(reachable(root).values());
-            } catch (IOException e) {
-                throw new UncheckedIOException(
-                        "cannot read the classes of " + root.getName() + ": " + e.getMessage(), e);
-            }
+            return UncheckedIo.get(
+                    "cannot read the classes of " + root.getName(),
+                    () -> digest(reachable(root).values()));
         }
     };
 
@@ -47,11 +44,7 @@ public final class CodeDigest {
     public static String of(List<Path> files) {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
-            try {
-                contents.add(Files.readAllBytes(file));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-            }
+            UncheckedIo.run("cannot read " + file, () -> contents.add(Files.readAllBytes(file)));
         }
         return digest(contents);
     }

@@ -2,8 +2,8 @@ package dev.faultline.clients.jdbc.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.clients.jdbc.Isolation;
 import dev.faultline.clients.jdbc.JdbcClients;
 import dev.faultline.harness.client.Registers;
@@ -14,7 +14,7 @@ import java.util.Properties;
 import java.util.Set;
 
 /** The clients for {@code jdbc:} URLs. */
-public final class JdbcScheme implements ClientScheme {
+public final class JdbcScheme implements SecuredScheme {
     @Override
     public String name() {
         return "jdbc";
@@ -23,16 +23,6 @@ public final class JdbcScheme implements ClientScheme {
     @Override
     public String form() {
         return "a JDBC URL such as jdbc:postgresql://{host}:{port}/db?user=me";
-    }
-
-    @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
-        return true;
     }
 
     @Override

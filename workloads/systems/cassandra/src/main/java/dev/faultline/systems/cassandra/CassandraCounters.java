@@ -7,15 +7,7 @@ import dev.faultline.harness.client.Counters;
 import java.util.List;
 
 /** Counters stored in Cassandra's counter columns. Adds are not idempotent, so a retried add counts twice. */
-final class CassandraCounters implements Counters {
-    private final CassandraSession session;
-    private final ConsistencyLevel level;
-
-    CassandraCounters(CassandraSession session, ConsistencyLevel level) {
-        this.session = session;
-        this.level = level;
-    }
-
+record CassandraCounters(CassandraSession session, ConsistencyLevel level) implements Counters {
     @Override
     public void add(String name, long delta) throws Exception {
         session.execute(

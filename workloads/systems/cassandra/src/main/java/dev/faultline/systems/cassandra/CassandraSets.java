@@ -6,18 +6,8 @@ import dev.faultline.harness.client.Sets;
 import java.util.Collection;
 
 /** A set whose elements are the rows of one partition. */
-final class CassandraSets implements Sets {
+record CassandraSets(CassandraSession session, ConsistencyLevel level, Stamps stamps) implements Sets {
     private static final int WHOLE = 0;
-
-    private final CassandraSession session;
-    private final ConsistencyLevel level;
-    private final Stamps stamps;
-
-    CassandraSets(CassandraSession session, ConsistencyLevel level, Stamps stamps) {
-        this.session = session;
-        this.level = level;
-        this.stamps = stamps;
-    }
 
     @Override
     public void add(long element) throws Exception {

@@ -8,17 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registers stored as last-write-wins rows. They have no compare-and-set. */
-final class PlainRegisters implements Registers {
-    private final CassandraSession session;
-    private final ConsistencyLevel level;
-    private final Stamps stamps;
-
-    PlainRegisters(CassandraSession session, ConsistencyLevel level, Stamps stamps) {
-        this.session = session;
-        this.level = level;
-        this.stamps = stamps;
-    }
-
+record PlainRegisters(CassandraSession session, ConsistencyLevel level, Stamps stamps) implements Registers {
     static SimpleStatement reading(String key) {
         return SimpleStatement.newInstance("SELECT value FROM " + Schema.REGISTERS + " WHERE name = ?", key);
     }

@@ -9,14 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Registers that only lightweight transactions change, because a plain write has its own timestamp and would bypass
  * Paxos. An unconditional write therefore gets a condition that does not affect its result.
  */
-final class SerialRegisters implements Registers {
+record SerialRegisters(CassandraSession session) implements Registers {
     private static final String UPDATE = "UPDATE " + Schema.REGISTERS + " SET value = ? WHERE name = ? IF value ";
-
-    private final CassandraSession session;
-
-    SerialRegisters(CassandraSession session) {
-        this.session = session;
-    }
 
     @Override
     public @Nullable Long read(String key) throws Exception {

@@ -13,15 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads and changes etcd's member list by running {@code etcdctl} on a node, against that node's member. */
-final class EtcdMembers {
+record EtcdMembers(EtcdTls tls) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String INITIAL_CLUSTER = "ETCD_INITIAL_CLUSTER=";
-
-    private final EtcdTls tls;
-
-    EtcdMembers(EtcdTls tls) {
-        this.tls = tls;
-    }
 
     /**
      * One line of the member list.

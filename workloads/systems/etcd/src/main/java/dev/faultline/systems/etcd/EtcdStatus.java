@@ -15,15 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Queries the status of individual members through etcd's JSON gateway. */
-final class EtcdStatus {
+record EtcdStatus(Function<Node, EtcdEndpoint> endpoint) {
     /** A read of the key {@code "recovered"} (in Base64), which no client writes. */
     private static final String READ = "{\"key\":\"cmVjb3ZlcmVk\"}";
-
-    private final Function<Node, EtcdEndpoint> endpoint;
-
-    EtcdStatus(Function<Node, EtcdEndpoint> endpoint) {
-        this.endpoint = endpoint;
-    }
 
     /**
      * One member's view of the cluster.

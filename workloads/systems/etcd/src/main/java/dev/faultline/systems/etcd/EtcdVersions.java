@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * one, until a few seconds after its last member is upgraded. After that, only 3.6 and later can downgrade, and only on
  * request.
  */
-final class EtcdVersions {
+record EtcdVersions(EtcdStatus status) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration MIGRATE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -32,12 +32,6 @@ final class EtcdVersions {
 
     /** The first minor version of etcd 3 that supports downgrades. */
     private static final int RETURNS_SINCE = 6;
-
-    private final EtcdStatus status;
-
-    EtcdVersions(EtcdStatus status) {
-        this.status = status;
-    }
 
     /**
      * The versions that a member reports.

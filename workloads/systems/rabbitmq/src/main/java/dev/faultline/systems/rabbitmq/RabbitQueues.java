@@ -9,6 +9,7 @@ import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.MessageProperties;
 import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.internal.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -66,11 +67,7 @@ final class RabbitQueues implements BrokerQueues {
         factory.setConnectionTimeout(timeoutMillis);
         factory.setHandshakeTimeout(2 * timeoutMillis); // half of it for each step
         factory.setChannelRpcTimeout(timeoutMillis);
-        factory.setThreadFactory(work -> {
-            Thread thread = new Thread(work);
-            thread.setDaemon(true);
-            return thread;
-        });
+        factory.setThreadFactory(work -> Daemons.create("rabbitmq client", work));
         return factory.newConnection();
     }
 

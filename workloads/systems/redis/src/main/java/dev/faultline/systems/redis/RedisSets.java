@@ -4,14 +4,8 @@ import dev.faultline.harness.client.Sets;
 import java.util.Collection;
 
 /** A Redis set, accessed through one server. */
-final class RedisSets implements Sets {
+record RedisSets(RedisConnection connection) implements Sets {
     private static final String KEY = "set";
-
-    private final RedisConnection connection;
-
-    RedisSets(RedisConnection connection) {
-        this.connection = connection;
-    }
 
     @Override
     public void add(long element) throws Exception {

@@ -106,6 +106,6 @@ final class CuratorSession implements AutoCloseable {
     public void close() {
         over = true;
         relay.ifPresent(Relay::close);
-        Daemons.create("closing curator", curator::close).start();
+        Daemons.start("closing curator", curator::close);
     }
 }

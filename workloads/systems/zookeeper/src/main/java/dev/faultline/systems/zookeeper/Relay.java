@@ -1,5 +1,6 @@
 package dev.faultline.systems.zookeeper;
 
+import dev.faultline.harness.internal.Daemons;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -177,17 +178,13 @@ final class Relay implements AutoCloseable {
     }
 
     private static void inBackground(Passing passing) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        passing.run();
-                    } catch (IOException e) {
-                        LOG.trace("a socket has ended", e);
-                    }
-                },
-                "zookeeper relay");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("zookeeper relay", () -> {
+            try {
+                passing.run();
+            } catch (IOException e) {
+                LOG.trace("a socket has ended", e);
+            }
+        });
     }
 
     /** Stops accepting connections. An open connection lasts until the driver or the server closes it. */

@@ -3,12 +3,12 @@ package dev.faultline.systems.etcd.internal;
 import dev.faultline.clients.Login;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.tls.ClientTls;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLException;
 
 /**
  * How this process reaches one member.
@@ -54,11 +53,7 @@ public record EtcdEndpoint(String address, Node node, Login login) {
             SslContextBuilder context =
                     GrpcSslContexts.forClient().trustManager(tls.trust(node)).sessionTimeout(ClientTls.SESSION_SECONDS);
             tls.keys().ifPresent(context::keyManager);
-            try {
-                return context.build();
-            } catch (SSLException e) {
-                throw new UncheckedIOException(e);
-            }
+            return UncheckedIo.get(context::build);
         });
     }
 

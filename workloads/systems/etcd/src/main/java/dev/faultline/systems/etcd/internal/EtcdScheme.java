@@ -2,8 +2,8 @@ package dev.faultline.systems.etcd.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.LeaderElections;
 import dev.faultline.harness.client.Locks;
 import dev.faultline.harness.client.Permissions;
@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The clients for {@code etcd:} URLs. */
-public final class EtcdScheme implements ClientScheme {
+public final class EtcdScheme implements SecuredScheme {
     private static final Pattern ETCD = Pattern.compile("etcd://[^/@:\\s]+:\\d+/?");
 
     @Override
@@ -26,17 +26,7 @@ public final class EtcdScheme implements ClientScheme {
     }
 
     @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
     public boolean takesToken() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
         return true;
     }
 

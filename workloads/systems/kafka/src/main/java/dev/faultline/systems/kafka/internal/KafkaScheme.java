@@ -2,28 +2,18 @@ package dev.faultline.systems.kafka.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.client.MessageLogs;
 import dev.faultline.systems.kafka.KafkaClients;
 import java.util.Set;
 
 /** The clients for {@code kafka:} URLs. */
-public final class KafkaScheme implements ClientScheme {
+public final class KafkaScheme implements SecuredScheme {
     @Override
     public String name() {
         return "kafka";
-    }
-
-    @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
-        return true;
     }
 
     @Override

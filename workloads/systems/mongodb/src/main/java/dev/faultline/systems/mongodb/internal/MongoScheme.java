@@ -2,8 +2,8 @@ package dev.faultline.systems.mongodb.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.client.Transactions;
@@ -11,20 +11,10 @@ import dev.faultline.systems.mongodb.MongoClients;
 import java.util.Set;
 
 /** The clients for {@code mongodb:} URLs. */
-public final class MongoScheme implements ClientScheme {
+public final class MongoScheme implements SecuredScheme {
     @Override
     public String name() {
         return "mongodb";
-    }
-
-    @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
-        return true;
     }
 
     @Override

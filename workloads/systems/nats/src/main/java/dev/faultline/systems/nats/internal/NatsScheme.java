@@ -2,8 +2,8 @@ package dev.faultline.systems.nats.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Sets;
@@ -11,24 +11,14 @@ import dev.faultline.systems.nats.NatsClients;
 import java.util.Set;
 
 /** The clients for {@code nats:} URLs. */
-public final class NatsScheme implements ClientScheme {
+public final class NatsScheme implements SecuredScheme {
     @Override
     public String name() {
         return "nats";
     }
 
     @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
     public boolean takesToken() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
         return true;
     }
 

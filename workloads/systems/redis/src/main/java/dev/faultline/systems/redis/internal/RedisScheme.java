@@ -2,8 +2,8 @@ package dev.faultline.systems.redis.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.Permissions;
 import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.client.Sets;
@@ -15,23 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The clients for {@code redis:} URLs. */
-public final class RedisScheme implements ClientScheme {
+public final class RedisScheme implements SecuredScheme {
     private static final Pattern REDIS = Pattern.compile("redis://[^/@:\\s]+:\\d+(/\\d*)?");
     private static final Pattern REDIS_LOGIN = Pattern.compile("(?s)redis://(.*)@(.*)");
 
     @Override
     public String name() {
         return "redis";
-    }
-
-    @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
-        return true;
     }
 
     @Override

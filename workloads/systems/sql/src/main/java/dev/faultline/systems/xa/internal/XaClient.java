@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.faultline.harness.client.AtomicCommits;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Transactions;
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -210,12 +210,8 @@ final class XaClient implements AtomicCommits, Transactions {
     public void close() {
         Link open = link;
         link = null;
-        try {
-            if (open != null) {
-                open.socket().close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (open != null) {
+            UncheckedIo.run(open.socket()::close);
         }
     }
 }

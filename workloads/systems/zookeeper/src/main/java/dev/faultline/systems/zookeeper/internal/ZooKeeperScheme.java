@@ -2,8 +2,8 @@ package dev.faultline.systems.zookeeper.internal;
 
 import dev.faultline.clients.Address;
 import dev.faultline.clients.ClientKind;
-import dev.faultline.clients.ClientScheme;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.SecuredScheme;
 import dev.faultline.harness.client.LeaderElections;
 import dev.faultline.harness.client.Locks;
 import dev.faultline.harness.client.OneTimeWatches;
@@ -16,22 +16,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The clients for {@code zookeeper:} URLs. */
-public final class ZooKeeperScheme implements ClientScheme {
+public final class ZooKeeperScheme implements SecuredScheme {
     private static final Pattern ZOOKEEPER = Pattern.compile("zookeeper://[^/@:\\s]+:\\d+/?");
 
     @Override
     public String name() {
         return "zookeeper";
-    }
-
-    @Override
-    public boolean takesLogin() {
-        return true;
-    }
-
-    @Override
-    public boolean takesTls() {
-        return true;
     }
 
     @Override

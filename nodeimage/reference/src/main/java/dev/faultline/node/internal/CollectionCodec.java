@@ -1,10 +1,10 @@
-package dev.faultline.node.repair;
+package dev.faultline.node.internal;
 
-import dev.faultline.node.datum.Data;
-import dev.faultline.node.datum.Datum;
-import dev.faultline.node.datum.Stamp;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,12 +12,12 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Encodes sorted maps and sets as a count followed by the elements. */
-final class Maps {
+/** Encodes lists, sets and maps as a count followed by the elements. */
+public final class CollectionCodec {
 
-    private Maps() {}
+    private CollectionCodec() {}
 
-    static <K, V> void write(
+    public static <K, V> void write(
             ByteWriter to, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
         to.varint(map.size());
         map.forEach((each, item) -> {
@@ -26,12 +26,12 @@ final class Maps {
         });
     }
 
-    static <K> void write(ByteWriter to, SortedSet<K> set, BiConsumer<ByteWriter, K> one) {
-        to.varint(set.size());
-        set.forEach(each -> one.accept(to, each));
+    public static <K> void write(ByteWriter to, Collection<K> elements, BiConsumer<ByteWriter, K> one) {
+        to.varint(elements.size());
+        elements.forEach(each -> one.accept(to, each));
     }
 
-    static <K extends Comparable<K>, V> SortedMap<K, V> read(
+    public static <K extends Comparable<K>, V> SortedMap<K, V> readMap(
             ByteReader from, Function<ByteReader, K> key, Function<ByteReader, V> value) {
         SortedMap<K, V> map = new TreeMap<>();
         for (int left = from.count(); left > 0; left--) {
@@ -41,7 +41,7 @@ final class Maps {
         return map;
     }
 
-    static <K extends Comparable<K>> SortedSet<K> read(ByteReader from, Function<ByteReader, K> one) {
+    public static <K extends Comparable<K>> SortedSet<K> readSet(ByteReader from, Function<ByteReader, K> one) {
         SortedSet<K> set = new TreeSet<>();
         for (int left = from.count(); left > 0; left--) {
             set.add(one.apply(from));
@@ -49,15 +49,11 @@ final class Maps {
         return set;
     }
 
-    static void range(ByteWriter to, Range range) {
-        range.encode(to);
-    }
-
-    static void datum(ByteWriter to, Datum datum) {
-        Data.encode(datum, to);
-    }
-
-    static void stamp(ByteWriter to, Stamp stamp) {
-        stamp.encode(to);
+    public static <T> List<T> readList(ByteReader from, Function<ByteReader, T> one) {
+        List<T> list = new ArrayList<>();
+        for (int left = from.count(); left > 0; left--) {
+            list.add(one.apply(from));
+        }
+        return list;
     }
 }
