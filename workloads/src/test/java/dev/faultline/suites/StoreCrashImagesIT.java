@@ -46,7 +46,8 @@ class StoreCrashImagesIT {
     }
 
     private static String compose(String store) {
-        return STORES.resolve(store).resolve("compose.yaml").toString();
+        Path override = STORES.resolve(store).resolve("remove-lock-file.yaml");
+        return override.resolveSibling("compose.yaml") + (Files.exists(override) ? "," + override : "");
     }
 
     private static String seeded(String store) throws Exception {
