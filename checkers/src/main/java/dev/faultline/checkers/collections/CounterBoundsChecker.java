@@ -85,15 +85,15 @@ public final class CounterBoundsChecker implements FindingChecker {
     }
 
     /** A read that missed its bounds. */
-    private record Wrong(Operation read, long value, long least, long most) {
+    private record Wrong(Operation read, long value, long min, long max) {
         String describe() {
             return Words.who(read) + " read " + value + ", but it had to be "
-                    + (value < least || value > most ? "" : "one of the possible sums ")
-                    + (least == most ? Long.toString(least) : "between " + least + " and " + most);
+                    + (value < min || value > max ? "" : "one of the possible sums ")
+                    + (min == max ? Long.toString(min) : "between " + min + " and " + max);
         }
 
         String allowed() {
-            return (value < least || value > most ? "" : "a possible sum in ") + least + ".." + most;
+            return (value < min || value > max ? "" : "a possible sum in ") + min + ".." + max;
         }
     }
 
@@ -261,10 +261,10 @@ public final class CounterBoundsChecker implements FindingChecker {
             lines.add("the updates acknowledged before the read began" + Words.at(" at ", first.read.invokedAt())
                     + " add up to " + acked);
             lines.add(
-                    first.least == first.most
+                    first.min == first.max
                             ? "no other update was in progress or of unknown outcome"
                             : "updates in progress or of unknown outcome could have changed that by "
-                                    + (first.least - acked) + " to " + (first.most - acked));
+                                    + (first.min - acked) + " to " + (first.max - acked));
             List<Cited> cited = new ArrayList<>();
             cited.add(Cited.culprit(first.read, "read " + first.value + ", not " + first.allowed()));
             IntArrayList open = new IntArrayList();
@@ -300,9 +300,9 @@ public final class CounterBoundsChecker implements FindingChecker {
                             "value",
                             first.value,
                             "least",
-                            first.least,
+                            first.min,
                             "most",
-                            first.most));
+                            first.max));
         }
     }
 }

@@ -46,19 +46,21 @@ public final class LongForkChecker implements FindingChecker {
         details.put("reads", writes.reads());
         details.put("reads that saw some writes and missed others", forks.partialReads());
         details.put("sets of keys read", forks.groups());
-        String whyUnknown = writes.whyUnknown();
-        Verdict verdict = fork.isPresent()
-                ? Verdict.invalid(witness(writes, fork.get()))
-                : whyUnknown != null
-                        ? Unknown.Kind.UNREADABLE.because(whyUnknown)
-                        : forks.undecided()
-                                ? Unknown.Kind.LIMIT.because(
-                                        "reads of different keys have too many pairs of keys in common")
-                                : forks.isComparable()
-                                        ? Verdict.valid()
-                                        : Unknown.Kind.NOTHING_TESTED.because(
-                                                "no two reads were answered that have two keys in common");
+        Verdict verdict = fork.isPresent() ? Verdict.invalid(witness(writes, fork.get())) : withoutFork(writes, forks);
         return new Finding(name(), verdict, details);
+    }
+
+    private static Verdict withoutFork(SingleWrites writes, Forks forks) {
+        String whyUnknown = writes.whyUnknown();
+        if (whyUnknown != null) {
+            return Unknown.Kind.UNREADABLE.because(whyUnknown);
+        }
+        if (forks.undecided()) {
+            return Unknown.Kind.LIMIT.because("reads of different keys have too many pairs of keys in common");
+        }
+        return forks.isComparable()
+                ? Verdict.valid()
+                : Unknown.Kind.NOTHING_TESTED.because("no two reads were answered that have two keys in common");
     }
 
     private static DescribedWitness witness(SingleWrites writes, Forks.Fork fork) {

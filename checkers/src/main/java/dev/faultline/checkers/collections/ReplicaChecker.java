@@ -46,7 +46,7 @@ public final class ReplicaChecker implements Checker {
     private record Answer(Operation read, @Nullable Object value) {}
 
     /** @param odd an answer with the rarest value */
-    private record Difference(Object key, Answer odd, Answer usual, List<Answer> all) {}
+    private record Difference(Object key, Answer odd, Answer common, List<Answer> all) {}
 
     private final View view;
     private final int afterRank;
@@ -107,23 +107,23 @@ public final class ReplicaChecker implements Checker {
         Difference first = differences.get(0);
         int more = differences.size() - 1;
         String summary = (first.key.equals(WHOLE) ? "" : "for key " + first.key + ", ")
-                + describe(first.odd, first.usual)
+                + describe(first.odd, first.common)
                 + (more == 0 ? "" : ", and " + Words.count(more, "more key differs", "more keys differ"));
         List<Citation> reads =
-                first.all.stream().map(answer -> result(answer, first.usual)).toList();
+                first.all.stream().map(answer -> result(answer, first.common)).toList();
         return new DescribedWitness(
                 summary,
-                List.of("compare the read of " + when(first.odd) + " with the read of " + when(first.usual)),
+                List.of("compare the read of " + when(first.odd) + " with the read of " + when(first.common)),
                 List.of(
                         Cited.culprit(first.odd.read, "a last read that differs from others"),
-                        Cited.context(first.usual.read, "a last read with the most common value")),
+                        Cited.context(first.common.read, "a last read with the most common value")),
                 Map.of(
                         "keys",
                         differences.stream().map(one -> one.key.toString()).toList()),
                 List.of(new Evidence.Diverged(first.key.toString(), reads, List.of())));
     }
 
-    /** An answer in a few words. A collection is described by how it differs from the usual one. */
+    /** An answer in a few words. A collection is described by how it differs from the common one. */
     private static Citation result(Answer answer, Answer common) {
         List<@Nullable Object> missing = without(common.value, answer.value);
         List<@Nullable Object> extra = without(answer.value, common.value);

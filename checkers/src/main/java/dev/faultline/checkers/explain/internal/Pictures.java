@@ -62,7 +62,7 @@ public final class Pictures {
         Map<Integer, Operation> byRank = new TreeMap<>();
         witness.cited().forEach(one -> byRank.put(one.operation().invokedRank(), one.operation()));
         List<Operation> involved = List.copyOf(byRank.values());
-        // A checker of single keys numbers their operations anew, so that its ranks do not fit the history.
+        // A checker of single keys numbers their operations again, so that its ranks do not fit the history.
         boolean fits = history.stream()
                         .filter(op -> op.equals(byRank.get(op.invokedRank())))
                         .count()

@@ -62,7 +62,7 @@ public final class LostWrites {
         final Map<@Nullable Object, Integer> settled = new HashMap<>();
     }
 
-    private record Read(long askedAt, @Nullable Object value) {}
+    private record Read(long invokedAt, @Nullable Object value) {}
 
     /**
      * @param newest the result of {@code newest(Register)} for the write's key
@@ -129,14 +129,14 @@ public final class LostWrites {
      */
     private static NavigableMap<Long, Integer> newest(Register register) {
         NavigableMap<Long, Integer> newest = new TreeMap<>();
-        register.reads.sort(Comparator.comparingLong(Read::askedAt).reversed());
+        register.reads.sort(Comparator.comparingLong(Read::invokedAt).reversed());
         for (Read read : register.reads) {
             int writers = register.writers.getOrDefault(read.value(), 0);
             int there = writers == 0 && read.value() == null
                     ? FIRST_VALUE
                     : writers == 1 ? Objects.requireNonNull(register.settled.get(read.value())) : Integer.MAX_VALUE;
             if (newest.isEmpty() || there > newest.firstEntry().getValue()) {
-                newest.put(read.askedAt(), there);
+                newest.put(read.invokedAt(), there);
             }
         }
         return newest;

@@ -19,7 +19,7 @@ final class ReadIndex {
     private static final long NONE = -1;
 
     /** A read that waits for a quorum to acknowledge {@code round}. */
-    private record Asked(long round, long index, LongConsumer told) {}
+    private record Asked(long round, long index, LongConsumer callback) {}
 
     private final Server server;
     private final List<LongConsumer> next = new ArrayList<>();
@@ -76,7 +76,7 @@ final class ReadIndex {
     void answered(long round) {
         while (!pending.isEmpty() && pending.getFirst().round() <= round) {
             Asked confirmed = pending.removeFirst();
-            confirmed.told().accept(confirmed.index());
+            confirmed.callback().accept(confirmed.index());
         }
     }
 
@@ -102,7 +102,7 @@ final class ReadIndex {
     /** Rejects all unconfirmed reads when the leader steps down. */
     void end() {
         List<LongConsumer> unknown = new ArrayList<>(next);
-        pending.forEach(a -> unknown.add(a.told()));
+        pending.forEach(a -> unknown.add(a.callback()));
         next.clear();
         pending.clear();
         unknown.forEach(callback -> callback.accept(NONE));

@@ -51,7 +51,7 @@ public final class Driver {
         out.write(Frames.READY);
         out.writeInt(spark.defaultParallelism());
         out.flush();
-        ExecutorService errands = Executors.newCachedThreadPool(task -> {
+        ExecutorService pool = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "errand");
             thread.setDaemon(true);
             return thread;
@@ -59,33 +59,33 @@ public final class Driver {
         for (int frame = in.read(); frame >= 0; frame = in.read()) {
             int number = in.readInt();
             if (frame == Frames.PERFORM) {
-                Errand errand = new Errand(in.readUTF(), jars);
+                Errand worker = new Errand(in.readUTF(), jars);
                 List<byte[]> parts = Frames.row(in);
-                errands.execute(() -> answer(number, () -> perform(errand, parts)));
+                pool.execute(() -> answer(number, () -> perform(worker, parts)));
             } else {
                 int groups = in.readInt();
-                Errand sorter = new Errand(in.readUTF(), jars);
+                Errand mapper = new Errand(in.readUTF(), jars);
                 Errand worker = new Errand(in.readUTF(), jars);
-                byte[] order = Frames.bytes(in);
+                byte[] request = Frames.bytes(in);
                 List<byte[]> parts = Frames.row(in);
-                errands.execute(() -> answer(number, () -> regroup(groups, sorter, worker, order, parts)));
+                pool.execute(() -> answer(number, () -> regroup(groups, mapper, worker, request, parts)));
             }
         }
     }
 
     /** Runs one task for each part. Spark assigns it to a free core, and retries it if the executor is lost. */
-    private List<byte[]> perform(Errand errand, List<byte[]> parts) {
+    private List<byte[]> perform(Errand worker, List<byte[]> parts) {
         return spark.parallelize(parts, Math.max(1, parts.size()))
-                .map(errand::perform)
+                .map(worker::perform)
                 .collect();
     }
 
-    private List<byte[]> regroup(int groups, Errand sorter, Errand worker, byte[] order, List<byte[]> parts) {
+    private List<byte[]> regroup(int groups, Errand mapper, Errand worker, byte[] request, List<byte[]> parts) {
         return spark.parallelize(parts, parts.size())
-                .flatMapToPair(sorter::sort)
+                .flatMapToPair(mapper::map)
                 .partitionBy(new HashPartitioner(groups)) // a small number is its own hash
                 .values()
-                .mapPartitions(pieces -> worker.judge(order, pieces))
+                .mapPartitions(pieces -> worker.reduce(request, pieces))
                 .collect();
     }
 

@@ -32,13 +32,13 @@ record Errand(String worker, List<String> jars) implements Serializable {
 
     @SuppressWarnings("unchecked") // the request determines the worker's type
     byte[] perform(byte[] part) {
-        return inItsLoader(function -> ((Function<byte[], byte[]>) function).apply(part));
+        return inOwnLoader(function -> ((Function<byte[], byte[]>) function).apply(part));
     }
 
     /** Maps a part to its data for each group. */
     @SuppressWarnings("unchecked") // the request determines the worker's type
-    Iterator<Tuple2<Integer, byte[]>> sort(byte[] part) {
-        return inItsLoader(function -> ((Function<byte[], Map<Integer, byte[]>>) function).apply(part))
+    Iterator<Tuple2<Integer, byte[]>> map(byte[] part) {
+        return inOwnLoader(function -> ((Function<byte[], Map<Integer, byte[]>>) function).apply(part))
                 .entrySet()
                 .stream()
                 .map(group -> new Tuple2<>(group.getKey(), group.getValue()))
@@ -47,18 +47,18 @@ record Errand(String worker, List<String> jars) implements Serializable {
 
     /** The result of a group; none for an empty group. */
     @SuppressWarnings("unchecked") // the request determines the worker's type
-    Iterator<byte[]> judge(byte[] order, Iterator<byte[]> pieces) {
+    Iterator<byte[]> reduce(byte[] request, Iterator<byte[]> pieces) {
         List<byte[]> all = new ArrayList<>();
         pieces.forEachRemaining(all::add);
         if (all.isEmpty()) {
             return Collections.emptyIterator();
         }
         byte[] answer =
-                inItsLoader(function -> ((BiFunction<byte[], List<byte[]>, byte[]>) function).apply(order, all));
+                inOwnLoader(function -> ((BiFunction<byte[], List<byte[]>, byte[]>) function).apply(request, all));
         return List.of(answer).iterator();
     }
 
-    private <T> T inItsLoader(Function<Object, T> use) {
+    private <T> T inOwnLoader(Function<Object, T> use) {
         Object function = WORKERS.computeIfAbsent(this, Errand::load);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -81,9 +81,9 @@ record Errand(String worker, List<String> jars) implements Serializable {
             }
             ClassLoader loader = LOADERS.computeIfAbsent(
                     jars, any -> new URLClassLoader(urls, ClassLoader.getPlatformClassLoader()));
-            Constructor<?> made = loader.loadClass(worker).getDeclaredConstructor();
-            made.setAccessible(true);
-            return made.newInstance();
+            Constructor<?> constructor = loader.loadClass(worker).getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException("no " + worker + " on this machine: " + e, e);
         }

@@ -14,7 +14,7 @@ public final class Frames {
     /** To the driver: the worker's class name and the parts. */
     public static final int PERFORM = 'p';
 
-    /** To the driver: the number of groups, the class names of the sorter and the worker, the order, and the parts. */
+    /** To the driver: the number of groups, the class names of the mapper and the worker, the request, and the parts. */
     public static final int REGROUP = 'g';
 
     /** From the driver: how many cores there are now, and the answers. */
