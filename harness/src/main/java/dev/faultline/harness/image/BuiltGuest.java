@@ -22,7 +22,7 @@ final class BuiltGuest implements Guest, Function<Node, Guest> {
         return this;
     }
 
-    List<String> made() {
+    List<String> imageIds() {
         return List.of(image().replaceFirst("^sha256:(.{12}).*", "$1") + " of " + folder);
     }
 

@@ -62,11 +62,11 @@ final class CapabilityProxy implements InvocationHandler {
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
-        Class<?> ability = method.getDeclaringClass();
-        Object part = ability.isInstance(system)
+        Class<?> capability = method.getDeclaringClass();
+        Object part = capability.isInstance(system)
                 ? system
                 : clients.entrySet().stream()
-                        .filter(client -> ability.isAssignableFrom(client.getKey()))
+                        .filter(client -> capability.isAssignableFrom(client.getKey()))
                         .map(Map.Entry::getValue)
                         .findFirst()
                         .orElseThrow(() -> new IllegalStateException("no delegate implements " + method));

@@ -79,19 +79,20 @@ final class ContainerGuest<C extends GenericContainer<?>> implements Guest {
     @Override
     @SuppressWarnings("deprecation") // no other method returns the files
     public void fill(DockerClient client, String id) {
-        NodeTarget made = target;
-        if (made == null) {
+        NodeTarget created = target;
+        if (created == null) {
             throw new IllegalStateException("filled before it was configured");
         }
-        made.is(client, id);
-        container.getCopyToFileContainerPathMap().forEach(made::copyFileToContainer);
-        TestcontainersInternals.copies(container).forEach(made::copyFileToContainer);
+        created.is(client, id);
+        container.getCopyToFileContainerPathMap().forEach(created::copyFileToContainer);
+        TestcontainersInternals.copies(container).forEach(created::copyFileToContainer);
     }
 
     /** How its wait strategy fails, or empty. On a host, the strategy is applied to the service that stands in for the container. */
     Optional<String> failure(Node node) throws Exception {
-        NodeTarget made = target;
-        return new WaitStrategyProbe(made == null ? new NodeTarget(node, null, container.getExposedPorts()) : made)
+        NodeTarget created = target;
+        return new WaitStrategyProbe(
+                        created == null ? new NodeTarget(node, null, container.getExposedPorts()) : created)
                 .failure(TestcontainersInternals.waitStrategy(container));
     }
 }

@@ -31,10 +31,10 @@ final class Groups {
 
     /** Numbers the members of a group after those of earlier groups, and returns the number of all members. */
     int addMembers(String group, int count, Ports ports) {
-        int most = NodeRange.ANY.most();
-        if (count < 1 || count > most - counted.size()) {
+        int max = NodeRange.ANY.most();
+        if (count < 1 || count > max - counted.size()) {
             throw new IllegalArgumentException("group: each group needs a node, and all together can have at most "
-                    + most + "; " + group + " has " + count);
+                    + max + "; " + group + " has " + count);
         }
         for (int replica = 1; replica <= count; replica++) {
             String member = replica == 1 ? group : group + "-" + replica;
@@ -45,13 +45,13 @@ final class Groups {
         return all.size();
     }
 
-    void add(GroupSettings group, Supplier<List<String>> imageMaker) {
+    void add(GroupSettings group, Supplier<List<String>> imageBuilder) {
         if (!group.name().matches("[A-Za-z0-9][\\w.-]*")) {
             throw new IllegalArgumentException(
                     "group: a name has only letters, digits and _.-, unlike \"" + group.name() + "\"");
         }
         groups.add(group);
-        images.add(imageMaker);
+        images.add(imageBuilder);
     }
 
     void members(Function<String, Member> byNode) {
@@ -66,7 +66,7 @@ final class Groups {
     Supplier<List<String>> imagesAfter(Supplier<List<String>> own) {
         List<Supplier<List<String>>> makers =
                 Stream.concat(Stream.of(own), images.stream()).toList();
-        return () -> makers.stream().flatMap(maker -> maker.get().stream()).toList();
+        return () -> makers.stream().flatMap(factory -> factory.get().stream()).toList();
     }
 
     /** @throws IllegalArgumentException with a one-line message if the settings do not fit together */

@@ -39,11 +39,11 @@ final class GuestProcesses {
         return all.stream()
                 .filter(stat -> !stat.process().equals(first))
                 .filter(stat -> {
-                    Processes.Stat eldest = stat;
+                    Processes.Stat oldest = stat;
                     for (Processes.Stat up = stat; up != null; up = byId.get(up.parent())) {
-                        eldest = up;
+                        oldest = up;
                     }
-                    return eldest.parent() != 0 || eldest.process().equals(first);
+                    return oldest.parent() != 0 || oldest.process().equals(first);
                 })
                 .map(Processes.Stat::process)
                 .toList();

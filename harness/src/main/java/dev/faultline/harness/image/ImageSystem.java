@@ -57,9 +57,9 @@ final class ImageSystem
     private static final Logger LOG = LoggerFactory.getLogger(ImageSystem.class);
 
     /** The container runtime needs about 0.1 s of CPU time to start a program in a container. */
-    private static final Duration CHECKS_APART = Duration.ofSeconds(3);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
 
-    private static final Duration LEADERS_APART = Duration.ofSeconds(1);
+    private static final Duration LEADER_POLL = Duration.ofSeconds(1);
 
     private final ImageSettings settings;
     private final Layout layout;
@@ -275,13 +275,13 @@ final class ImageSystem
         }
         boolean costly =
                 known.entrySet().stream().anyMatch(host -> host.getValue().hasCheck(host.getKey()));
-        return costly ? CHECKS_APART : Duration.ZERO;
+        return costly ? CHECK_INTERVAL : Duration.ZERO;
     }
 
     @Override
     public Duration leaderApart() {
         return led().limit(1).anyMatch(group -> group.leader().orElseThrow().startsPrograms())
-                ? LEADERS_APART
+                ? LEADER_POLL
                 : Duration.ZERO;
     }
 
@@ -293,7 +293,7 @@ final class ImageSystem
     }
 
     @Override
-    public Optional<String> recovered(Cluster cluster, Duration patience) {
+    public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Node> nodes = cluster.nodes();
         List<Optional<String>> failures = cluster.map(nodes, this::failedProbe);
         Map<Node, String> failed = new LinkedHashMap<>();
@@ -340,14 +340,16 @@ final class ImageSystem
 
     private Optional<String> missingLeader(Cluster cluster, GroupSettings group) {
         try {
-            return ask(cluster, group).isPresent() ? Optional.empty() : Optional.of("no node" + of(group) + " leads");
+            return findLeader(cluster, group).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("no node" + of(group) + " leads");
         } catch (Exception e) {
             return Optional.of("no single node" + of(group) + " leads: "
                     + Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
     }
 
-    private Optional<Node> ask(Cluster cluster, GroupSettings group) throws Exception {
+    private Optional<Node> findLeader(Cluster cluster, GroupSettings group) throws Exception {
         List<Node> members = layout.nodesOf(group, cluster.names()).stream()
                 .map(cluster::node)
                 .toList();
@@ -368,7 +370,7 @@ final class ImageSystem
 
     Optional<Node> leaderOf(Cluster cluster, GroupSettings group) {
         try {
-            return ask(cluster, group);
+            return findLeader(cluster, group);
         } catch (Exception e) {
             LOG.debug("cannot determine the leader of {}", group.name(), e);
             return Optional.empty();

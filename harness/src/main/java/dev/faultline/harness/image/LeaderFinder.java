@@ -33,7 +33,7 @@ public interface LeaderFinder {
     }
 
     /** Queries all nodes at once, and uses the first answer that names a node. */
-    static LeaderFinder told(Told told) {
+    static LeaderFinder told(Told probe) {
         return new LeaderFinder() {
             @Override
             public Optional<Node> leader(Cluster cluster) {
@@ -42,7 +42,7 @@ public interface LeaderFinder {
 
             @Override
             public Optional<Node> leader(Cluster cluster, List<Node> members) {
-                return cluster.map(members, node -> answer(told, node)).stream()
+                return cluster.map(members, node -> answer(probe, node)).stream()
                         .flatMap(Optional::stream)
                         .flatMap(name ->
                                 members.stream().filter(node -> node.name().equals(name)))
@@ -51,9 +51,9 @@ public interface LeaderFinder {
         };
     }
 
-    private static Optional<String> answer(Told told, Node node) {
+    private static Optional<String> answer(Told probe, Node node) {
         try {
-            return Optional.ofNullable(told.leader(node));
+            return Optional.ofNullable(probe.leader(node));
         } catch (Exception e) {
             return Optional.empty(); // an unreachable node names no leader
         }

@@ -67,7 +67,7 @@ public final class Systems {
     public static Systems dockerfile(Path folder) {
         Path place = folder.toAbsolutePath().normalize();
         BuiltGuest built = new BuiltGuest(place);
-        return of(String.valueOf(place.getFileName()), built).images(built::made);
+        return of(String.valueOf(place.getFileName()), built).images(built::imageIds);
     }
 
     /**
@@ -256,8 +256,8 @@ public final class Systems {
      * Builds images before the nodes are created, and returns their names. It throws with a one-line message if a build
      * fails.
      */
-    public Systems images(Supplier<List<String>> maker) {
-        images = maker;
+    public Systems images(Supplier<List<String>> factory) {
+        images = factory;
         return this;
     }
 
@@ -295,8 +295,8 @@ public final class Systems {
                     "group: " + group + " can have an image, ports, check, data, leader, quorum,"
                             + " hosts and calls; give the other settings to the whole system");
         }
-        IntUnaryOperator usual = settings.leader == null ? Groups::quorumOfReplicas : Groups::majority;
-        wholeSystem().groups.add(settings.asGroup(group, services, usual), settings.images);
+        IntUnaryOperator byDefault = settings.leader == null ? Groups::quorumOfReplicas : Groups::majority;
+        wholeSystem().groups.add(settings.asGroup(group, services, byDefault), settings.images);
         waitTimeout = Collections.max(List.of(waitTimeout, settings.waitTimeout));
         return this;
     }

@@ -69,12 +69,12 @@ final class UnsupportedSettings {
                 "withAliases",
                 command.getAliases() != null && !command.getAliases().isEmpty(),
                 NETWORK);
-        refuse(image, "withExposedPorts", isSaid(command.getExposedPorts()), NETWORK);
+        refuse(image, "withExposedPorts", isSet(command.getExposedPorts()), NETWORK);
         HostConfig host = Objects.requireNonNull(command.getHostConfig());
         refuse(image, "withNetworkMode", host.getNetworkMode() != null, NETWORK);
-        refuse(image, "withExtraHosts", isSaid(host.getExtraHosts()), NETWORK);
-        refuse(image, "withLinks", isSaid(host.getLinks()), NETWORK);
-        refuse(image, "withDns", isSaid(host.getDns()), NETWORK);
+        refuse(image, "withExtraHosts", isSet(host.getExtraHosts()), NETWORK);
+        refuse(image, "withLinks", isSet(host.getLinks()), NETWORK);
+        refuse(image, "withDns", isSet(host.getDns()), NETWORK);
         refuse(image, "withPortBindings", isBound(host.getPortBindings()), NETWORK);
         refuse(image, "withPublishAllPorts", Boolean.TRUE.equals(host.getPublishAllPorts()), NETWORK);
         refuse(
@@ -84,7 +84,7 @@ final class UnsupportedSettings {
                 "the node must be able to see the container's processes");
     }
 
-    private static boolean isSaid(Object @Nullable [] values) {
+    private static boolean isSet(Object @Nullable [] values) {
         return values != null && values.length > 0;
     }
 
@@ -92,8 +92,8 @@ final class UnsupportedSettings {
         return ports != null && !ports.getBindings().isEmpty();
     }
 
-    private static void refuse(String image, String what, boolean asked, String why) {
-        if (asked) {
+    private static void refuse(String image, String what, boolean isSet, String why) {
+        if (isSet) {
             throw new BadInputException(what + ": " + image + " cannot use this setting on a node: " + why);
         }
     }

@@ -54,9 +54,9 @@ final class ChaosExtension
         Cell cell = chosen != null ? chosen : cells(context).get(0);
         Suite suite = suite(context);
         boolean ignoresVerdict = Settings.verdictIgnored() || suite.ignoresVerdict();
-        Test asked = suite.resolve(cell); // reports bad settings before the provider is prepared
+        Test base = suite.resolve(cell); // reports bad settings before the provider is prepared
         Place place = suite.place();
-        Provider provider = Runs.provider(place, asked.options());
+        Provider provider = Runs.provider(place, base.options());
         Test test = suite.resolve(cell); // only now are the machine's unsupported faults known for certain
         context.getStore(OURS).put(Test.class, test);
         Runs.tellLeftOut(place.source(), test);

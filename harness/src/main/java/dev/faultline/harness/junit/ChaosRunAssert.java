@@ -31,20 +31,20 @@ public final class ChaosRunAssert extends AbstractAssert<ChaosRunAssert, ChaosRu
 
     /** The checkers found no violation, and every fault is proved to have taken effect. */
     public ChaosRunAssert isValid() {
-        return isJudged(VerdictKind.VALID);
+        return hasVerdictKind(VerdictKind.VALID);
     }
 
     /** The run violated a guarantee or an objective. */
     public ChaosRunAssert isInvalid() {
-        return isJudged(VerdictKind.INVALID);
+        return hasVerdictKind(VerdictKind.INVALID);
     }
 
     /** The run is inconclusive. */
     public ChaosRunAssert isUnknown() {
-        return isJudged(VerdictKind.UNKNOWN);
+        return hasVerdictKind(VerdictKind.UNKNOWN);
     }
 
-    private ChaosRunAssert isJudged(VerdictKind verdict) {
+    private ChaosRunAssert hasVerdictKind(VerdictKind verdict) {
         isNotNull();
         String found = actual.verdict().verdict();
         if (actual.verdict().kind() != verdict) {

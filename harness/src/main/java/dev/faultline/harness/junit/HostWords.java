@@ -33,27 +33,27 @@ final class HostWords {
             }
             return Map.of();
         }
-        Map<String, String> said = said(suite);
+        Map<String, String> given = given(suite);
         if (suite.provider().equals(PROVIDER)) {
-            said.putIfAbsent(HOSTS, ""); // the provider reports the missing hosts
+            given.putIfAbsent(HOSTS, ""); // the provider reports the missing hosts
         }
-        return said.containsKey(HOSTS) ? said : Map.of();
+        return given.containsKey(HOSTS) ? given : Map.of();
     }
 
-    private static Map<String, String> said(ChaosTest suite) {
-        Map<String, String> said = new LinkedHashMap<>();
-        said.put(HOSTS, String.join(",", suite.hosts()));
-        said.put("--ssh-user", suite.sshUser());
-        said.put("--ssh-key", file(suite.sshKey()));
-        said.put("--ssh-port", suite.sshPort() == PORT ? "" : Integer.toString(suite.sshPort()));
-        said.put("--ssh-known-hosts", file(suite.sshKnownHosts()));
-        said.put("--host-unit", suite.hostUnit());
-        said.put("--host-start", suite.hostStart());
-        said.put("--host-process", suite.hostProcess());
-        said.put("--host-data", suite.hostData());
-        said.replaceAll((option, value) -> Settings.property(property(option)).orElse(value));
-        said.values().removeIf(String::isEmpty);
-        return said;
+    private static Map<String, String> given(ChaosTest suite) {
+        Map<String, String> given = new LinkedHashMap<>();
+        given.put(HOSTS, String.join(",", suite.hosts()));
+        given.put("--ssh-user", suite.sshUser());
+        given.put("--ssh-key", file(suite.sshKey()));
+        given.put("--ssh-port", suite.sshPort() == PORT ? "" : Integer.toString(suite.sshPort()));
+        given.put("--ssh-known-hosts", file(suite.sshKnownHosts()));
+        given.put("--host-unit", suite.hostUnit());
+        given.put("--host-start", suite.hostStart());
+        given.put("--host-process", suite.hostProcess());
+        given.put("--host-data", suite.hostData());
+        given.replaceAll((option, value) -> Settings.property(property(option)).orElse(value));
+        given.values().removeIf(String::isEmpty);
+        return given;
     }
 
     /** Resolves the name against the module, because the build may run tests in another directory. */
@@ -88,7 +88,7 @@ final class HostWords {
     /** Flattens the options and their values into command-line arguments. */
     static List<String> words(Map<String, String> hosts) {
         return hosts.entrySet().stream()
-                .flatMap(said -> List.of(said.getKey(), said.getValue()).stream())
+                .flatMap(entry -> List.of(entry.getKey(), entry.getValue()).stream())
                 .toList();
     }
 }

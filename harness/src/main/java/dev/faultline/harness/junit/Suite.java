@@ -71,12 +71,12 @@ record Suite(Class<?> type, ChaosTest annotation, Method method) {
 
     static List<Long> seeds(Method method, Supplier<Long> firstSeed) {
         Optional<Long> given = Settings.seed();
-        Optional<Seeds> asked = AnnotationSupport.findAnnotation(method, Seeds.class);
-        if (asked.isEmpty()) {
+        Optional<Seeds> seeds = AnnotationSupport.findAnnotation(method, Seeds.class);
+        if (seeds.isEmpty()) {
             return List.of(given.orElseGet(firstSeed));
         }
-        long[] listed = asked.get().values();
-        int count = asked.get().value();
+        long[] listed = seeds.get().values();
+        int count = seeds.get().value();
         if (listed.length > 0 && count != 0) {
             throw new IllegalArgumentException("@Seeds: give either a number of seeds or a list of seeds, not both");
         }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
  * fault. A system is right to reject the damaged data; its node then rejoins with an empty disk.
  */
 final class SimulatedDamage implements Injection {
-    private static final Duration TO_REFUSE = Duration.ofSeconds(1);
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofMillis(250);
 
     private final Field field;
     private final World world;
@@ -86,7 +86,7 @@ final class SimulatedDamage implements Injection {
             field.system().start(node, field.cluster(), field.options(), false);
         }
         if (!Await.until(
-                field.clock(), TO_REFUSE, PACE, () -> world.death(number).isPresent())) {
+                field.clock(), EXIT_TIMEOUT, POLL, () -> world.death(number).isPresent())) {
             return "the node accepted the damaged data";
         }
         String refusal =

@@ -30,9 +30,9 @@ import java.util.TreeSet;
  * restarts after them.
  */
 final class SimulatedUnsyncedKill implements Injection {
-    private static final Duration TO_ANSWER = Duration.ofMillis(100);
-    private static final Duration TO_ELECT = Duration.ofSeconds(3);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration REPLY_WAIT = Duration.ofMillis(100);
+    private static final Duration ELECTION_TIME = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
     private final World world;
@@ -59,7 +59,7 @@ final class SimulatedUnsyncedKill implements Injection {
         last.ifPresent(first::remove);
         crashAfterSending(first);
         if (last.isPresent() && !receivers.isEmpty()) {
-            scheduler.pause(TO_ANSWER.toNanos());
+            scheduler.pause(REPLY_WAIT.toNanos());
         }
         last.ifPresent(this::crash);
         this.from = scheduler.nanos();
@@ -82,7 +82,7 @@ final class SimulatedUnsyncedKill implements Injection {
             }
         };
         long deadline =
-                scheduler.nanos() + UnsyncedKill.WAIT_MAX.minus(TO_ANSWER).toNanos();
+                scheduler.nanos() + UnsyncedKill.WAIT_MAX.minus(REPLY_WAIT).toNanos();
         world.listen(sends);
         while (reports.size() < names.size()
                 && scheduler.pauseUntil(deadline, () -> receivers.size() > reports.size())) {
@@ -114,10 +114,10 @@ final class SimulatedUnsyncedKill implements Injection {
             reports.keySet().stream().filter(name -> !name.equals(last.get())).forEach(victims::start);
             Await.until(
                     field.clock(),
-                    TO_ELECT,
-                    PACE,
+                    ELECTION_TIME,
+                    POLL,
                     () -> leader().isPresent() || field.others().isAnotherDue());
-            scheduler.pause(TO_ANSWER.toNanos());
+            scheduler.pause(REPLY_WAIT.toNanos());
         }
         victims.revive();
     }

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /** Tracks the processes that a fault stops, and their replacements. */
 final class Victims {
-    private static final Duration TO_ANSWER = Duration.ofSeconds(20);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
     private final World world;
@@ -44,7 +44,7 @@ final class Victims {
     void revive() {
         incarnations.keySet().forEach(this::start);
         for (String name : incarnations.keySet()) {
-            if (!Await.until(field.clock(), TO_ANSWER, PACE, () -> isBack(name))) {
+            if (!Await.until(field.clock(), REPLY_TIMEOUT, POLL, () -> isBack(name))) {
                 throw new IllegalStateException(field.system().name() + " was started on " + name
                         + " but does not run: "
                         + world.death(SimulatedCluster.number(name)).orElse("it ended"));

@@ -26,7 +26,7 @@ record Chains(Map<Rules.Drop, Long> drops, List<Rules.Loss> losses, List<String>
     static Chains parse(String saved) {
         Map<Rules.Drop, Long> drops = new LinkedHashMap<>();
         List<Rules.Loss> losses = new ArrayList<>();
-        List<String> strange = new ArrayList<>();
+        List<String> foreign = new ArrayList<>();
         for (String line : saved.lines().toList()) {
             Matcher rule = RULE.matcher(line);
             if (!rule.matches()) {
@@ -46,9 +46,9 @@ record Chains(Map<Rules.Drop, Long> drops, List<Rules.Loss> losses, List<String>
                         Long.parseLong(rule.group(1)),
                         Long::sum);
             } else {
-                strange.add(line);
+                foreign.add(line);
             }
         }
-        return new Chains(drops, losses, strange);
+        return new Chains(drops, losses, foreign);
     }
 }

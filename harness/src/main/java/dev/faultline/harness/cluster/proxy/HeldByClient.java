@@ -62,11 +62,11 @@ final class HeldByClient implements Held {
     private Ending untilItEnds(DataInputStream in) throws IOException {
         byte[] buffer = new byte[RECORD];
         int have = 0;
-        long asked = 0;
+        long sent = 0;
         while (true) {
-            if (clock.nanos() - asked >= EVERY_MILLIS * 1_000_000L) {
-                asked = clock.nanos();
-                socket.getOutputStream().write(DelayExchange.request(asked));
+            if (clock.nanos() - sent >= EVERY_MILLIS * 1_000_000L) {
+                sent = clock.nanos();
+                socket.getOutputStream().write(DelayExchange.request(sent));
             }
             try {
                 int got = in.read(buffer, have, RECORD - have);

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 /** The resident {@code faultline-probe} of a node, which sends numbered datagrams to its peers and records arrivals. */
 final class Probe {
     static final int EXCHANGES = 3;
-    static final Duration PATIENCE = Timeouts.seconds(10);
-    static final Duration TRANSFER_PATIENCE = Timeouts.seconds(20);
+    static final Duration TIMEOUT = Timeouts.seconds(10);
+    static final Duration TRANSFER_TIMEOUT = Timeouts.seconds(20);
 
     /** This is long enough for any run, and closes the connection eventually if the harness dies. */
     private static final Duration HOLD_MAX = Duration.ofHours(12);
@@ -75,7 +75,7 @@ final class Probe {
 
     /** Medians over a few exchanges on a connection that this node opens. */
     Delay delay(String peer) {
-        return parseDelay(shell.exec(PATIENCE.plusSeconds(2), delayCommand(peer, EXCHANGES))
+        return parseDelay(shell.exec(TIMEOUT.plusSeconds(2), delayCommand(peer, EXCHANGES))
                 .orThrow());
     }
 
@@ -84,7 +84,7 @@ final class Probe {
         List<String> command =
                 new ArrayList<>(List.of("sh", "-c", IN_PARALLEL, "measuring delays", Integer.toString(exchanges)));
         command.addAll(delayCommand(peer, 1));
-        return shell.exec(PATIENCE.plusSeconds(2), command)
+        return shell.exec(TIMEOUT.plusSeconds(2), command)
                 .orThrow()
                 .lines()
                 .map(Probe::parseDelay)
@@ -92,8 +92,7 @@ final class Probe {
     }
 
     private static List<String> delayCommand(String peer, int exchanges) {
-        return List.of(
-                PROGRAM, "delay", peer, "--count", Integer.toString(exchanges), "--timeout-ms", millis(PATIENCE));
+        return List.of(PROGRAM, "delay", peer, "--count", Integer.toString(exchanges), "--timeout-ms", millis(TIMEOUT));
     }
 
     /** The probe accepts a timeout of at most ten minutes. */
@@ -113,9 +112,9 @@ final class Probe {
     Transfer transfer(String peer, int bytes) {
         List<String> command = new ArrayList<>(List.of(PROGRAM, "transfer", peer));
         command.addAll(List.of("--bytes", Integer.toString(bytes)));
-        command.addAll(List.of("--timeout-ms", millis(TRANSFER_PATIENCE)));
+        command.addAll(List.of("--timeout-ms", millis(TRANSFER_TIMEOUT)));
         return parseTransfer(
-                shell.exec(TRANSFER_PATIENCE.plusSeconds(2), command).orThrow(), bytes);
+                shell.exec(TRANSFER_TIMEOUT.plusSeconds(2), command).orThrow(), bytes);
     }
 
     static Transfer parseTransfer(String line, int bytes) {

@@ -98,7 +98,7 @@ abstract class ProbedNetwork implements Network, ClientProxies.Source {
 
     private Delay clientDelay(String name, int exchanges) {
         try {
-            return clients.measure(probeOf(name), exchanges, Probe.PATIENCE);
+            return clients.measure(probeOf(name), exchanges, Probe.TIMEOUT);
         } catch (IOException e) {
             throw new NetworkException(name + ": its probe does not answer a client: " + e.getMessage(), e);
         }
@@ -123,7 +123,7 @@ abstract class ProbedNetwork implements Network, ClientProxies.Source {
     @Override
     public Transfer clientTransfer(String name, int bytes) {
         try {
-            return clients.transfer(probeOf(name), bytes, Probe.TRANSFER_PATIENCE);
+            return clients.transfer(probeOf(name), bytes, Probe.TRANSFER_TIMEOUT);
         } catch (IOException e) {
             throw new NetworkException(name + ": its probe transfers nothing to a client: " + e.getMessage(), e);
         }

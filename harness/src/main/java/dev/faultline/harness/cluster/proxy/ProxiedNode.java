@@ -270,13 +270,13 @@ final class ProxiedNode {
 
     /** Adds only the rules that are missing, so that no rule is duplicated and existing counters keep their values. */
     synchronized void cut(Collection<Rules.Drop> drops) {
-        Set<Rules.Drop> there = chains().drops().keySet();
-        change(drops.stream().filter(drop -> !there.contains(drop)).toList(), Rules::cut);
+        Set<Rules.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(drop -> !existing.contains(drop)).toList(), Rules::cut);
     }
 
     synchronized void mend(Collection<Rules.Drop> drops) {
-        Set<Rules.Drop> there = chains().drops().keySet();
-        change(drops.stream().filter(there::contains).toList(), Rules::mend);
+        Set<Rules.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(existing::contains).toList(), Rules::mend);
     }
 
     private void change(List<Rules.Drop> drops, Function<List<Rules.Drop>, String> rules) {
@@ -380,8 +380,8 @@ final class ProxiedNode {
         return new ConnectionResets.Count(before.size(), (int) survived);
     }
 
-    <T> T probe(Function<Probe, T> question) {
-        return onNode(() -> question.apply(probe));
+    <T> T probe(Function<Probe, T> query) {
+        return onNode(() -> query.apply(probe));
     }
 
     /** The connections to these peers that bypass the proxies in two consecutive listings. */
@@ -427,10 +427,10 @@ final class ProxiedNode {
             return onNode(result::orThrow);
         }
         if (!result.ok()) {
-            String said = result.err().isBlank()
+            String output = result.err().isBlank()
                     ? "exit code " + result.exit()
                     : result.err().strip();
-            throw new NetworkException("%s: %s: %s".formatted(name(), program, said), null);
+            throw new NetworkException("%s: %s: %s".formatted(name(), program, output), null);
         }
         return result.out();
     }
@@ -439,8 +439,8 @@ final class ProxiedNode {
         try {
             return action.get();
         } catch (ShellException e) {
-            String said = String.valueOf(e.getMessage());
-            throw new NetworkException(said.startsWith(name()) ? said : name() + ": " + said, e);
+            String output = String.valueOf(e.getMessage());
+            throw new NetworkException(output.startsWith(name()) ? output : name() + ": " + output, e);
         }
     }
 

@@ -30,7 +30,7 @@ public record SharedHost(String clients, int sshPort) {
     static final int PORTS_MAX = 14;
 
     static final int DATAGRAMS = 7470;
-    private static final String DOOR = "FAULTLINE_DOOR";
+    private static final String INPUT_CHAIN = "FAULTLINE_DOOR";
     private static final String PASS = "FAULTLINE_PASS";
 
     /** @throws IllegalArgumentException when faults on these ports would reach SSH, or rules cannot name them all */
@@ -105,7 +105,7 @@ public record SharedHost(String clients, int sshPort) {
                 "-p udp " + onPorts(ports) + "," + DATAGRAMS + " ");
         return Rules.chains("-d " + address + " ", faulty)
                 + ways(address, ports, entrances, peers)
-                + door(
+                + firewallRules(
                         served,
                         plan,
                         Stream.concat(Stream.of(clients), peers.stream()).toList());
@@ -147,11 +147,12 @@ public record SharedHost(String clients, int sshPort) {
      * Admits only the run's participants, and only at its temporary ports. The filter runs before NAT translates an
      * entrance, and ignores traffic that the host forwards, for example to containers.
      */
-    private static String door(String served, ProxyPlan plan, List<String> visitors) {
+    private static String firewallRules(String served, ProxyPlan plan, List<String> visitors) {
         int first = plan.specs().stream().mapToInt(ProxyPlan.Spec::listen).min().orElseThrow();
         int last = plan.entrances().values().stream().mapToInt(i -> i).max().orElseThrow();
         String known = visitors.stream()
-                .map(visitor -> "-A %s -s %s -p tcp --dport %d:%d -j RETURN\n".formatted(DOOR, visitor, first, last))
+                .map(visitor ->
+                        "-A %s -s %s -p tcp --dport %d:%d -j RETURN\n".formatted(INPUT_CHAIN, visitor, first, last))
                 .collect(Collectors.joining());
         String pass = visitors.stream()
                 .map(visitor -> """
@@ -172,6 +173,6 @@ public record SharedHost(String clients, int sshPort) {
             :%6$s - [0:0]
             %7$s-I INPUT -j %6$s
             COMMIT
-            """.formatted(DOOR, known, served, first, last, PASS, pass);
+            """.formatted(INPUT_CHAIN, known, served, first, last, PASS, pass);
     }
 }

@@ -28,10 +28,10 @@ import java.util.regex.Pattern;
  * damaged data. If it supports membership changes, the node then rejoins without that data.
  */
 final class DamageInjection implements Injection {
-    private static final Duration TO_ANSWER = Duration.ofSeconds(15);
-    private static final Duration PACE = Duration.ofMillis(250);
-    private static final int LAST_WORDS_MAX = 160;
-    private static final int LINES_LOOKED_AT = 2000;
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final int LOG_CHARS_MAX = 160;
+    private static final int LINES_SCANNED = 2000;
     private static final Pattern REFUSAL = Pattern.compile(DiskFault.DAMAGED + "|panic:|fatal error|mismatch");
 
     private final Field field;
@@ -92,8 +92,9 @@ final class DamageInjection implements Injection {
         }
         String file = files.get(fault.seed() % files.size());
         String before = digest(node, file);
-        String said = new NodeDisk(field.cluster(), node).command(fault.shape(), file, Integer.toString(fault.seed()));
-        damages.put(node.name(), new Damage(said.replace('\t', ' '), before, digest(node, file)));
+        String output =
+                new NodeDisk(field.cluster(), node).command(fault.shape(), file, Integer.toString(fault.seed()));
+        damages.put(node.name(), new Damage(output.replace('\t', ' '), before, digest(node, file)));
     }
 
     private String digest(Node node, String file) {
@@ -125,7 +126,7 @@ final class DamageInjection implements Injection {
         if (acceptsData(node)) {
             return "the system accepted the damaged data";
         }
-        String refusal = "the system rejected the damaged data (" + lastWords(node) + ")";
+        String refusal = "the system rejected the damaged data (" + lastLogLine(node) + ")";
         if (!(field.system() instanceof ChangesMembership)) {
             throw new IllegalStateException(node + ": " + refusal + ", and its members cannot be changed");
         }
@@ -140,22 +141,22 @@ final class DamageInjection implements Injection {
 
     /** A system that reports its exit gets its full time to restart, because a refusal then ends the wait early. */
     private boolean acceptsData(Node node) {
-        Duration limit = field.system() instanceof KeepsLog ? field.system().restartsWithin() : TO_ANSWER;
+        Duration limit = field.system() instanceof KeepsLog ? field.system().restartsWithin() : REPLY_TIMEOUT;
         return Await.until(
                         field.clock(),
                         field.timeout(limit),
-                        PACE,
+                        POLL,
                         () -> field.system().ready(node) || revival.hasExited(node))
                 && !revival.hasExited(node);
     }
 
-    private String lastWords(Node node) {
-        String line = NodeLogs.last(field.system(), field.cluster(), node, LINES_LOOKED_AT).stream()
+    private String lastLogLine(Node node) {
+        String line = NodeLogs.last(field.system(), field.cluster(), node, LINES_SCANNED).stream()
                 .filter(words -> REFUSAL.matcher(words).find())
                 .reduce((first, second) -> second)
                 .orElse("see its log")
                 .strip();
-        return line.length() > LAST_WORDS_MAX ? line.substring(0, LAST_WORDS_MAX) + "..." : line;
+        return line.length() > LOG_CHARS_MAX ? line.substring(0, LOG_CHARS_MAX) + "..." : line;
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * it.
  */
 final class FailingDiskInjection implements Injection {
-    private static final int LOOKS = 25;
+    private static final int TRIES_MAX = 25;
     private static final Probe NONE = new Probe(0, "not tried");
 
     private final Field field;
@@ -52,10 +52,10 @@ final class FailingDiskInjection implements Injection {
             calls.put(node.name(), count(node));
             new NodeDisk(field.cluster(), node).command(words());
         });
-        long stood = field.clock().nanos();
+        long activeAt = field.clock().nanos();
         probe(first);
         this.from = field.clock().nanos();
-        this.measuredFor = Duration.ofNanos(from - stood);
+        this.measuredFor = Duration.ofNanos(from - activeAt);
     }
 
     private String[] words() {
@@ -87,7 +87,7 @@ final class FailingDiskInjection implements Injection {
     private void probeWhole(Map<String, Probe> probes) {
         AllAtOnce.each(nodes, node -> {
             Probe probe = new NodeDisk(field.cluster(), node).probe(directory);
-            for (int looks = 1; looks < LOOKS && shows(probe); looks++) {
+            for (int tries = 1; tries < TRIES_MAX && shows(probe); tries++) {
                 probe = new NodeDisk(field.cluster(), node).probe(directory);
             }
             probes.put(node.name(), probe);
@@ -138,7 +138,7 @@ final class FailingDiskInjection implements Injection {
         return shows(probe) || (fault.shape().equals("eio") && fault.amount() < 1000);
     }
 
-    private static String told(Probe probe) {
+    private static String describe(Probe probe) {
         return probe.refusal().isEmpty() ? probe.millis() + " ms" : "\"" + probe.refusal() + "\"";
     }
 
@@ -146,7 +146,7 @@ final class FailingDiskInjection implements Injection {
         if (probe.equals(NONE)) {
             return "was not tried";
         }
-        return (probe.refusal().isEmpty() ? "took " : "failed with ") + told(probe);
+        return (probe.refusal().isEmpty() ? "took " : "failed with ") + describe(probe);
     }
 
     @Override
@@ -168,13 +168,13 @@ final class FailingDiskInjection implements Injection {
                     name,
                     Map.of(
                             "before",
-                            told(was),
+                            describe(was),
                             "atFirst",
-                            told(atFirst),
+                            describe(atFirst),
                             "atLast",
-                            told(atLast),
+                            describe(atLast),
                             "after",
-                            told(is),
+                            describe(is),
                             counter(),
                             held,
                             "endedItself",

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The fault-injecting file system that {@code faultline-disk} mounts at a node's data directory. */
 public final class NodeDisk {
-    private static final Duration PATIENCE = Timeouts.seconds(30);
+    private static final Duration TIMEOUT = Timeouts.seconds(30);
     private static final String STORE = "/var/lib/faultline-disk";
 
     private final Shell shell;
@@ -83,10 +83,10 @@ public final class NodeDisk {
          * Parses dd's output. The time that dd reports excludes its start-up, which on a busy machine can exceed the
          * delay of a slow disk.
          */
-        static Probe of(String said) {
-            Matcher took = TOOK.matcher(said);
+        static Probe of(String output) {
+            Matcher took = TOOK.matcher(output);
             boolean timed = took.find();
-            String first = said.lines().findFirst().orElse("dd printed nothing");
+            String first = output.lines().findFirst().orElse("dd printed nothing");
             String refusal = first.substring(first.contains(": ") ? first.lastIndexOf(": ") + 2 : 0);
             return new Probe(
                     timed ? Math.round(Double.parseDouble(took.group(1)) * 1000) : 0,
@@ -97,7 +97,7 @@ public final class NodeDisk {
     Probe probe(String directory) {
         String script = "LC_ALL=C dd if=/dev/zero of='" + directory
                 + "/.faultline-probe' bs=512 count=1 conv=fsync 2>&1 || true";
-        return Probe.of(shell.exec(PATIENCE, List.of("sh", "-c", script, "writing a probe file"))
+        return Probe.of(shell.exec(TIMEOUT, List.of("sh", "-c", script, "writing a probe file"))
                 .orThrow());
     }
 }

@@ -18,9 +18,9 @@ import java.util.Map;
  * because Docker's port forwarder accepts connections that it cannot pass on.
  */
 final class ClientCutInjection implements Injection {
-    private static final Duration TO_ANSWER = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
     private static final Duration SILENCE = Duration.ofMillis(500);
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Field field;
     private final List<String> targets;
@@ -38,7 +38,7 @@ final class ClientCutInjection implements Injection {
         this.field = field;
         this.targets = targets;
         this.firewalls = targets.stream().map(ports::ofClients).toList();
-        this.before = answering(TO_ANSWER);
+        this.before = answering(REPLY_TIMEOUT);
         field.cluster().each(firewalls, ClientFirewall::block);
         this.from = field.clock().nanos();
     }
@@ -51,7 +51,7 @@ final class ClientCutInjection implements Injection {
     private boolean answers(String node, Duration timeout) {
         try (Held held = field.cluster().network().holdClient(node)) {
             return Await.until(
-                    field.clock(), timeout, PACE, () -> !held.fate().answers().isEmpty());
+                    field.clock(), timeout, POLL, () -> !held.fate().answers().isEmpty());
         }
     }
 
@@ -69,7 +69,7 @@ final class ClientCutInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        int after = answering(TO_ANSWER);
+        int after = answering(REPLY_TIMEOUT);
         long packets = dropped.stream().mapToLong(Long::longValue).sum();
         return new Evidence(
                 before == targets.size() && during == 0 && after == targets.size() && !dropped.contains(0L),

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  */
 final class CutInjection implements Injection {
     /** The length of the measurement windows before and after the fault. */
-    private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A datagram sent just before the injection or the heal may arrive just after it. */
     private static final long EDGE_NANOS = Duration.ofMillis(100).toNanos();
@@ -35,7 +35,7 @@ final class CutInjection implements Injection {
     /** The time in which a probe sends as many datagrams as {@link #passes} needs, at one in 50 ms, with a margin. */
     private static final long FEW_NANOS = Duration.ofMillis(210).toNanos();
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration TICK = Duration.ofMillis(5);
 
     private final Field field;
@@ -43,7 +43,7 @@ final class CutInjection implements Injection {
     private final Cut cut;
     private final SortedSet<Link> blocked;
     private final Traffic before;
-    private final long stood;
+    private final long activeAt;
     private Set<Link> released;
     private long healing;
     private long healed;
@@ -55,22 +55,22 @@ final class CutInjection implements Injection {
         this.cut = cut;
         this.blocked = unshared();
         this.released = cut.links();
-        this.before = beforehand();
+        this.before = trafficBefore();
         network.cut(blocked);
-        this.stood = field.clock().nanos();
+        this.activeAt = field.clock().nanos();
     }
 
     /** Right after another partition only the last datagrams show working links, and on real time they are enough. */
-    private Traffic beforehand() {
+    private Traffic trafficBefore() {
         if (isRealTime()) {
             long now = field.clock().nanos();
-            Traffic usual = network.traffic(now - LOOK_NANOS, now - EDGE_NANOS / 2);
-            if (all(blocked, link -> passes(usual, link))) {
-                return usual;
+            Traffic baseline = network.traffic(now - SAMPLE_NANOS, now - EDGE_NANOS / 2);
+            if (all(blocked, link -> passes(baseline, link))) {
+                return baseline;
             }
         }
-        long look = isRealTime() ? FEW_NANOS + EDGE_NANOS / 2 : LOOK_NANOS;
-        return Datagrams.beforehand(field, blocked, look, EDGE_NANOS / 2, CutInjection::passes);
+        long window = isRealTime() ? FEW_NANOS + EDGE_NANOS / 2 : SAMPLE_NANOS;
+        return Datagrams.trafficBefore(field, blocked, window, EDGE_NANOS / 2, CutInjection::passes);
     }
 
     /** Stored replays depend on how long a simulation measures. */
@@ -100,13 +100,13 @@ final class CutInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        Traffic during = network.traffic(stood, healing);
-        Traffic after = afterwards();
+        Traffic during = network.traffic(activeAt, healing);
+        Traffic after = trafficAfter();
         SortedSet<Link> others = Datagrams.controls(field, cut.links());
         boolean gone = all(cut.links(), link -> silent(during.on(link)))
                 && all(blocked, link -> passes(before, link))
                 && all(released, link -> passes(after, link));
-        boolean restLives = all(others, link -> passes(during, link));
+        boolean restPasses = all(others, link -> passes(during, link));
         Traffic.Count lost = Datagrams.total(during, cut.links());
         Traffic.Count kept = Datagrams.total(during, others);
         String summary = lost + " probe datagrams crossed the partition ("
@@ -114,8 +114,8 @@ final class CutInjection implements Injection {
                 + (others.isEmpty() ? "" : "; " + kept + " crossed other links")
                 + "; the firewall dropped " + dropped + " packets";
         return new Evidence(
-                gone && restLives && dropped > 0,
-                stood,
+                gone && restPasses && dropped > 0,
+                activeAt,
                 healing,
                 "numbered datagrams on every directed link, and the counters of the firewall rules",
                 summary,
@@ -130,7 +130,7 @@ final class CutInjection implements Injection {
      * Watches until enough datagrams were sent after the heal, then leaves the last of them time to arrive. On real time
      * the first few are enough if none of them is missing.
      */
-    private Traffic afterwards() {
+    private Traffic trafficAfter() {
         if (isRealTime()) {
             long until = healed + FEW_NANOS;
             Await.until(
@@ -150,15 +150,15 @@ final class CutInjection implements Injection {
         Await.until(
                 field.clock(),
                 Duration.ofSeconds(3),
-                PACE,
-                () -> field.clock().nanos() >= from + LOOK_NANOS + EDGE_NANOS
+                POLL,
+                () -> field.clock().nanos() >= from + SAMPLE_NANOS + EDGE_NANOS
                         || all(
                                 released,
-                                link -> network.traffic(from, from + LOOK_NANOS)
+                                link -> network.traffic(from, from + SAMPLE_NANOS)
                                                 .on(link)
                                                 .arrived()
                                         >= ENOUGH));
-        return network.traffic(from, Math.min(from + LOOK_NANOS, field.clock().nanos() - EDGE_NANOS));
+        return network.traffic(from, Math.min(from + SAMPLE_NANOS, field.clock().nanos() - EDGE_NANOS));
     }
 
     private static String crossed(Traffic traffic, Set<Link> links) {

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 
 /** Counts the numbered probe datagrams for the evidence of network faults. */
 final class Datagrams {
-    private static final Duration TO_CALM = Duration.ofSeconds(3);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private Datagrams() {}
 
@@ -26,13 +26,13 @@ final class Datagrams {
      * Waits until the recent datagrams on these links show healthy traffic, or until a timeout. Directly after another
      * network fault they do not, and would be useless as a baseline.
      *
-     * @param look how many nanoseconds ago the measurement window begins; it ends {@code edge} nanoseconds ago
+     * @param window how many nanoseconds ago the measurement window begins; it ends {@code edge} nanoseconds ago
      */
-    static Traffic beforehand(Field field, Set<Link> links, long look, long edge, Predicate<Traffic.Count> fine) {
+    static Traffic trafficBefore(Field field, Set<Link> links, long window, long edge, Predicate<Traffic.Count> fine) {
         List<Traffic> last = new ArrayList<>();
-        Await.until(field.clock(), TO_CALM, PACE, () -> {
+        Await.until(field.clock(), SETTLE_TIMEOUT, POLL, () -> {
             long now = field.clock().nanos();
-            Traffic traffic = field.cluster().network().traffic(now - look, now - edge);
+            Traffic traffic = field.cluster().network().traffic(now - window, now - edge);
             last.add(traffic);
             return links.stream().map(traffic::on).allMatch(fine);
         });

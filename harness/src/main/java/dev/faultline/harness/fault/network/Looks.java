@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * fragments at once. A link that really behaves unexpectedly does so in every attempt.
  */
 final class Looks {
-    private static final int MOST = 3;
+    private static final int TRIES_MAX = 3;
 
     private Looks() {}
 
@@ -21,7 +21,7 @@ final class Looks {
     /** The first of a few samples that is undisturbed; the last when there is none. */
     static <S> S first(Supplier<S> measure, Predicate<S> undisturbed) {
         S sample = measure.get();
-        for (int looks = 1; looks < MOST && !undisturbed.test(sample); looks++) {
+        for (int tries = 1; tries < TRIES_MAX && !undisturbed.test(sample); tries++) {
             sample = measure.get();
         }
         return sample;

@@ -45,13 +45,13 @@ final class LossInjection implements Injection {
 
     private static final long AFTER_HEAVY_NANOS = Duration.ofMillis(600).toNanos();
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Field field;
     private final Network network;
     private final Loss loss;
     private final Traffic before;
-    private final long stood;
+    private final long activeAt;
     private long healing;
     private long healed;
 
@@ -59,9 +59,9 @@ final class LossInjection implements Injection {
         this.field = field;
         this.network = field.cluster().network();
         this.loss = loss;
-        this.before = Datagrams.beforehand(field, loss.links(), BEFORE_NANOS, EDGE_NANOS / 2, LossInjection::whole);
+        this.before = Datagrams.trafficBefore(field, loss.links(), BEFORE_NANOS, EDGE_NANOS / 2, LossInjection::whole);
         network.lose(loss.links(), loss.probability());
-        this.stood = field.clock().nanos();
+        this.activeAt = field.clock().nanos();
     }
 
     @Override
@@ -77,19 +77,19 @@ final class LossInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        Traffic during = network.traffic(stood, healing);
-        Traffic after = afterwards();
+        Traffic during = network.traffic(activeAt, healing);
+        Traffic after = trafficAfter();
         SortedSet<Link> others = Datagrams.controls(field, loss.links());
         // The network's list would name the other active faults too.
         List<String> left = field.others().active().isEmpty() ? network.inForce() : List.of();
         boolean proved = left.isEmpty()
                 && all(
                         loss.links(),
-                        link -> asAsked(during.on(link)) && whole(before.on(link)) && whole(after.on(link)))
+                        link -> asPlanned(during.on(link)) && whole(before.on(link)) && whole(after.on(link)))
                 && all(others, link -> whole(during.on(link)));
         return new Evidence(
                 proved,
-                stood,
+                activeAt,
                 healing,
                 "numbered datagrams on every directed link",
                 summary(during, after, others, left),
@@ -122,7 +122,7 @@ final class LossInjection implements Injection {
         if (fewest == 0 || expected >= lossesNeeded()) {
             return "";
         }
-        double seconds = (healing - stood) / 1e9 * lossesNeeded() / expected;
+        double seconds = (healing - activeAt) / 1e9 * lossesNeeded() / expected;
         return ", and to prove that, the fault must last about " + (long) Math.ceil(seconds) + " s";
     }
 
@@ -136,18 +136,18 @@ final class LossInjection implements Injection {
         return isHeavy() ? HEAVY_LOSSES_EXPECTED : LOSSES_EXPECTED;
     }
 
-    private Traffic afterwards() {
+    private Traffic trafficAfter() {
         long from = healed + EDGE_NANOS;
         long to = from + (isHeavy() ? AFTER_HEAVY_NANOS : AFTER_NANOS);
         Await.until(
                 field.clock(),
                 Duration.ofNanos(AFTER_NANOS).plusSeconds(3),
-                PACE,
+                POLL,
                 () -> field.clock().nanos() >= to + EDGE_NANOS);
         return network.traffic(from, to);
     }
 
-    private boolean asAsked(Traffic.Count count) {
+    private boolean asPlanned(Traffic.Count count) {
         double expected = count.sent() * loss.probability();
         double deviation = Math.sqrt(expected * (1 - loss.probability()));
         double lost = count.sent() - count.arrived();

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * on each path shows that requests pass even if the system is idle, and that the heal ends the connections.
  */
 final class LostReplyInjection implements Injection {
-    private static final Duration TO_ANSWER = Timeouts.seconds(5);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
     private final Reach reach;
@@ -71,8 +71,8 @@ final class LostReplyInjection implements Injection {
     private boolean await(List<Held> connections, Predicate<Fate> condition) {
         return Await.until(
                 field.clock(),
-                TO_ANSWER,
-                PACE,
+                REPLY_TIMEOUT,
+                POLL,
                 () -> field.cluster().map(connections, Held::fate).stream().allMatch(condition));
     }
 
@@ -86,7 +86,7 @@ final class LostReplyInjection implements Injection {
 
     @Override
     public void observe() {
-        Await.until(field.clock(), TO_ANSWER, PACE, () -> {
+        Await.until(field.clock(), REPLY_TIMEOUT, POLL, () -> {
             atEnd = totals();
             return probesWithheld();
         });

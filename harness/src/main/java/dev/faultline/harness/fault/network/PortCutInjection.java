@@ -16,7 +16,7 @@ import java.util.Map;
  * the system's other peer ports respond and the probe's datagrams arrive.
  */
 final class PortCutInjection implements Injection {
-    private static final Duration TO_RESPOND = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
     private static final Duration SILENCE = Duration.ofMillis(500);
 
     private final Field field;
@@ -40,7 +40,7 @@ final class PortCutInjection implements Injection {
         this.otherPorts = field.system().ports().peer().stream()
                 .filter(port -> port != fault.port())
                 .toList();
-        this.before = responding(fault.port(), TO_RESPOND);
+        this.before = responding(fault.port(), REPLY_TIMEOUT);
         firewall.block(fault.links(), fault.port());
         this.from = field.clock().nanos();
     }
@@ -56,7 +56,7 @@ final class PortCutInjection implements Injection {
     public void observe() {
         during = responding(fault.port(), SILENCE);
         othersDuring = otherPorts.stream()
-                .mapToLong(port -> responding(port, TO_RESPOND))
+                .mapToLong(port -> responding(port, REPLY_TIMEOUT))
                 .sum();
         dropped = firewall.dropped(fault.links(), fault.port());
         to = field.clock().nanos();
@@ -69,7 +69,7 @@ final class PortCutInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        long after = responding(fault.port(), TO_RESPOND);
+        long after = responding(fault.port(), REPLY_TIMEOUT);
         long links = fault.links().size();
         long others = links * otherPorts.size();
         Traffic traffic = field.cluster().network().traffic(from, to);

@@ -42,8 +42,8 @@ import org.testcontainers.containers.GenericContainer;
 record Attachment(GenericContainer<?> container, InspectContainerResponse info, Node node, SshShell shell) {
     static final String LOOPBACK = "127.0.0.1";
     private static final int SSH_PORT = 22;
-    private static final Duration TO_BOOT = Timeouts.seconds(30);
-    private static final Duration TO_REACH = Timeouts.seconds(2);
+    private static final Duration BOOT_TIMEOUT = Timeouts.seconds(30);
+    private static final Duration PING_TIMEOUT = Timeouts.seconds(2);
     private static final String NOT_LOOPBACK = "not ( src 127.0.0.0/8 or src [::1] )";
 
     static Attachment to(GenericContainer<?> container, String node, String name, Images images) {
@@ -71,7 +71,7 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
         InetSocketAddress sshd = way.to(SSH_PORT);
         SshShell shell = new SshShell(
                 name, sshd.getHostString(), sshd.getPort(), "root", login, host.publicKey(), Clock.system());
-        shell.awaitReachable(TO_BOOT);
+        shell.awaitReachable(BOOT_TIMEOUT);
         shell.script("naming the container", "echo " + info.getId() + " > /run/faultline/guest")
                 .orThrow();
         List<Integer> ports = published.keySet().stream()
@@ -82,19 +82,19 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
     }
 
     private static void startTools(DockerClient docker, String id, Images images, SshKey login, SshKey host) {
-        Supplier<HostConfig> beside = () -> HostConfig.newHostConfig()
+        Supplier<HostConfig> sidecar = () -> HostConfig.newHostConfig()
                 .withNetworkMode("container:" + id)
                 .withPidMode("container:" + id)
                 .withAutoRemove(true);
         CreateContainerCmd tools = docker.createContainerCmd(images.node())
                 .withEnv("FAULTLINE_AUTHORIZED_KEY=" + login.publicKey(), "FAULTLINE_HOST_KEY=" + host.privateKey())
-                .withHostConfig(beside.get()
+                .withHostConfig(sidecar.get()
                         .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE)
                         .withSecurityOpts(List.of("apparmor=unconfined")));
         CreateContainerCmd proxy = docker.createContainerCmd(images.toxiproxy())
                 .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
                 .withCmd("-host=0.0.0.0")
-                .withHostConfig(beside.get());
+                .withHostConfig(sidecar.get());
         // A command prints its environment with the key, so it must not become the name of a thread.
         List<CreateContainerCmd> commands = List.of(tools, proxy);
         AllAtOnce.each(
@@ -122,7 +122,7 @@ record Attachment(GenericContainer<?> container, InspectContainerResponse info, 
         try {
             InetAddress host = InetAddress.getByName(dockerHost);
             boolean local = host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
-            if (!local && !InetAddress.getByName(container).isReachable((int) TO_REACH.toMillis())) {
+            if (!local && !InetAddress.getByName(container).isReachable((int) PING_TIMEOUT.toMillis())) {
                 throw new IllegalStateException("Testcontainers reaches it through " + dockerHost
                         + ", which is another machine, and its own address " + container
                         + " does not answer; run the test on Docker's host, or set TESTCONTAINERS_HOST_OVERRIDE=localhost"

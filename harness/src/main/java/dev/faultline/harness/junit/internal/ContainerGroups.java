@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The clusters that a test has declared among its containers. Any other container is a group of its own. */
 public final class ContainerGroups {
-    private static final Duration TO_NAME_LEADER = Timeouts.seconds(3);
+    private static final Duration LEADER_TIMEOUT = Timeouts.seconds(3);
 
     private record Declared(int quorum, List<String> members) {}
 
@@ -88,7 +88,7 @@ public final class ContainerGroups {
         List<String> members = Objects.requireNonNull(clusters.get(cluster)).members();
         Daemons.create("leader-of-" + cluster, query).start();
         try {
-            String leader = String.valueOf(query.get(TO_NAME_LEADER.toMillis(), TimeUnit.MILLISECONDS));
+            String leader = String.valueOf(query.get(LEADER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             if (!members.contains(leader)) {
                 throw Words.unknown("leader", "member of " + cluster, leader, members);
             }

@@ -37,7 +37,7 @@ record Keeper(Shell shell) {
     private static final String HOLD = "-60";
     private static final String START = "-61";
     private static final String RELEASE = "-62";
-    private static final Duration TO_FORK = Timeouts.seconds(2);
+    private static final Duration FORK_TIMEOUT = Timeouts.seconds(2);
 
     /** Signals process $2 if it handles signal $1, and otherwise the oldest process that listens on the ports in $3. */
     private static final String SHUT_DOWN = """
@@ -102,7 +102,10 @@ record Keeper(Shell shell) {
     void start() {
         shell.exec("kill", START, "1").orThrow();
         Await.until(
-                Clock.system(), TO_FORK, Duration.ofMillis(20), () -> program().isPresent());
+                Clock.system(),
+                FORK_TIMEOUT,
+                Duration.ofMillis(20),
+                () -> program().isPresent());
     }
 
     /** The keeper's oldest child. */

@@ -40,7 +40,7 @@ record Header(RunData run) {
                 "reason");
         // The figures describe the recorded load, and would show no loss beside a crash image that has one.
         if (finished && !hasFinding("crash-image")) {
-            figures(html);
+            metrics(html);
         }
         run.optionalFile(ShrinkOrigin::file, ShrinkOrigin.class).ifPresent(origin -> shrunk(html, origin));
         if (run.isWindow()) {
@@ -86,7 +86,7 @@ record Header(RunData run) {
     }
 
     /** The Metrics tab says why a metric is missing. Only a failure to recover is news enough for the header. */
-    private void figures(Html html) {
+    private void metrics(Html html) {
         FaultsRecord.Recovery recovery = run.faults().recovery();
         boolean stuck = recovery != null && recovery.recoveredAt() == null;
         html.open("div", "class", "figures");
@@ -99,7 +99,7 @@ record Header(RunData run) {
             if ((metric.state() != KeyMetric.State.MISSING && !understated)
                     || (stuck && metric.figure() == Figure.RTO)) {
                 html.open("a", "href", "#metrics", "title", metric.note());
-                html.leaf("b", metric.text().replace("at least", "≥"), "class", MetricsBlock.look(metric))
+                html.leaf("b", metric.text().replace("at least", "≥"), "class", MetricsBlock.style(metric))
                         .text(" " + metric.name() + (metric.figure() == Figure.AVAILABILITY ? " (timely answers)" : ""))
                         .close();
             }

@@ -21,7 +21,7 @@ record MetricsBlock(RunData run) {
         html.open("section", "id", "metrics").leaf("h2", "The whole run").open("dl", "class", "tiles");
         for (KeyMetric metric : KeyMetric.of(run.metrics(), run.faults(), run.verdict())) {
             html.open("div", "id", metric.figure() == Figure.LOST_WRITES ? "lost" : metric.name());
-            html.leaf("dt", metric.name()).open("dd").leaf("b", metric.text(), "class", look(metric));
+            html.leaf("dt", metric.name()).open("dd").leaf("b", metric.text(), "class", style(metric));
             html.text(" ").leaf("span", metric.note()).close().close();
         }
         html.close();
@@ -34,7 +34,7 @@ record MetricsBlock(RunData run) {
         html.close();
     }
 
-    static String look(KeyMetric metric) {
+    static String style(KeyMetric metric) {
         if (metric.figure() == Figure.LOST_WRITES && metric.value() > 0) {
             return "bad";
         }

@@ -31,7 +31,7 @@ public final class Coverage {
     private final PairCoverage pairs;
     private final CrashImageCoverage images = new CrashImageCoverage();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
-    private boolean agedInVain;
+    private boolean agingFailed;
     private boolean aged;
     private Tally total = Tally.NONE;
     private @Nullable RoundResult suspicious;
@@ -72,7 +72,7 @@ public final class Coverage {
         images.add(result);
         excused += result.leftNodeDown() && !result.isConclusive() ? 1 : 0;
         aged |= seen.createdFilesUndisturbed();
-        agedInVain |=
+        agingFailed |=
                 result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed();
         // The round that repeats a sweep's failed trial names the trap to blame, and has a short command.
         boolean repeats = suspicious != null
@@ -128,10 +128,10 @@ public final class Coverage {
     public HuntRecord record(
             long seed, String command, double seconds, @Nullable Double loadShare, List<Finding> findings) {
         Finding finding = findings.isEmpty() ? null : findings.get(0);
-        Optional<String> doubt = doubt();
+        Optional<String> whyUnknown = whyUnknown();
         String verdict = (finding != null
                         ? VerdictKind.INVALID
-                        : doubt.isPresent() ? VerdictKind.UNKNOWN : VerdictKind.VALID)
+                        : whyUnknown.isPresent() ? VerdictKind.UNKNOWN : VerdictKind.VALID)
                 .word();
         String sentence = findings.size() > 1
                 ? findings.size() + " findings: "
@@ -142,7 +142,7 @@ public final class Coverage {
                 : finding != null
                         ? "round " + finding.round().number() + ": "
                                 + finding.round().reason()
-                        : doubt.orElseGet(this::summary);
+                        : whyUnknown.orElseGet(this::summary);
         return new HuntRecord(
                 scope.system().name(),
                 seed,
@@ -202,7 +202,7 @@ public final class Coverage {
     }
 
     /** Why the absence of a violation means too little; empty if the hunt may pass. */
-    private Optional<String> doubt() {
+    private Optional<String> whyUnknown() {
         if (suspicious != null) {
             return Optional.of(
                     "round " + suspicious.number() + " may have had an outage or lost data: " + suspicious.reason());
@@ -233,7 +233,7 @@ public final class Coverage {
         }
         return !faults.isEmpty() && faultsProved() + images.checked() == 0
                 ? Optional.of("no fault was proved to take effect in a round with a definite verdict")
-                : pairs.doubt();
+                : pairs.whyUnknown();
     }
 
     private List<String> notCovered() {
@@ -255,7 +255,7 @@ public final class Coverage {
             lines.add("availability: in " + missedFailovers + " of " + rounds
                     + " failover rounds, the majority served no client during the first fault");
         }
-        if (agedInVain && !aged) {
+        if (agingFailed && !aged) {
             lines.add(
                     "old states: no node created a file under load before the first fault, so the system probably took no snapshot;"
                             + " list a variable for its snapshot interval in x-faultline.guarantees.variables");

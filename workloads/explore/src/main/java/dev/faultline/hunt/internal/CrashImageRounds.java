@@ -34,7 +34,7 @@ final class CrashImageRounds {
         checks = Style.CRASH_IMAGES.weight(scope) == 0 ? List.of() : scope.readableChecks();
         double share = scope.reach().traps().isEmpty() ? SHARE : SHARE_BEFORE_TRAPS;
         long ofOtherWorkloads =
-                Planner.USUAL_ROUND.toSeconds() * (scope.checks().size() - checks.size());
+                Planner.TYPICAL_ROUND.toSeconds() * (scope.checks().size() - checks.size());
         laterSeconds = checks.isEmpty()
                 ? budget.toSeconds()
                 : Math.max(

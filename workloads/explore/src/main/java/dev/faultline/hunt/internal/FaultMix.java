@@ -137,10 +137,10 @@ record FaultMix(
     }
 
     /** Leaving kinds out lets the others occur more often, which is the idea of swarm testing. */
-    private static List<String> some(List<AllowedFault> faults, int least, Dice dice) {
-        int most = Math.min(KINDS_MAX, faults.size());
+    private static List<String> some(List<AllowedFault> faults, int min, Dice dice) {
+        int max = Math.min(KINDS_MAX, faults.size());
         return dice.shuffled(faults).stream()
-                .limit(least + dice.below(most - least + 1))
+                .limit(min + dice.below(max - min + 1))
                 .map(AllowedFault::word)
                 .toList();
     }
@@ -154,8 +154,8 @@ record FaultMix(
     }
 
     /** A multiple of 100 ms, equally likely in each factor of two. */
-    static Duration millis(int least, int most, Dice dice) {
-        double drawn = least * StrictMath.pow((double) most / least, dice.nextDouble());
+    static Duration millis(int min, int max, Dice dice) {
+        double drawn = min * StrictMath.pow((double) max / min, dice.nextDouble());
         return Duration.ofMillis(Math.round(drawn / 100) * 100);
     }
 

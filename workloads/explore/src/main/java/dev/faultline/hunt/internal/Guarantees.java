@@ -104,12 +104,13 @@ public record Guarantees(
         List<Check> checks = checks(system, known, leftOut);
         List<Integer> sizes = nodeCounts(system);
         List<String> aims = targets.isEmpty() ? TestSettings.DEFAULTS.get(Setting.TARGETS) : targets;
-        checks.forEach(check -> trial(system, check, sizes.get(0), provider).build(new Seed(0)));
-        TestBuilder trial = trial(system, checks.get(0), sizes.get(0), provider).targets(aims);
-        trial.build(new Seed(0));
-        List<AllowedFault> allowed = faults(system, trial, leftOut);
+        checks.forEach(check -> builder(system, check, sizes.get(0), provider).build(new Seed(0)));
+        TestBuilder builder =
+                builder(system, checks.get(0), sizes.get(0), provider).targets(aims);
+        builder.build(new Seed(0));
+        List<AllowedFault> allowed = faults(system, builder, leftOut);
         Scope.Reach reach =
-                reach(system, trial, provider, imageShapes(system, checks, sizes.get(0), provider, leftOut), leftOut);
+                reach(system, builder, provider, imageShapes(system, checks, sizes.get(0), provider, leftOut), leftOut);
         Scope scope = new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
         for (AllowedFault fault : allowed) {
             if (reach.realTime()
@@ -152,7 +153,7 @@ public record Guarantees(
 
     private Scope.Reach reach(
             SystemUnderTest system,
-            TestBuilder trial,
+            TestBuilder builder,
             ProviderSource provider,
             List<String> imageShapes,
             List<String> leftOut) {
@@ -179,7 +180,7 @@ public record Guarantees(
             effects.add(TrapEffect.KILL);
         }
         Optional<String> obstacle =
-                effects.isEmpty() ? Optional.empty() : obstacleToTraps(system, trial, provider, firstStart);
+                effects.isEmpty() ? Optional.empty() : obstacleToTraps(system, builder, provider, firstStart);
         if (obstacle.isPresent()) {
             if (faults.stream().anyMatch(word -> word.startsWith(TRAP))) {
                 throw new IllegalArgumentException("--faults: " + obstacle.get());
@@ -202,12 +203,12 @@ public record Guarantees(
     }
 
     private static Optional<String> obstacleToTraps(
-            SystemUnderTest system, TestBuilder trial, ProviderSource provider, boolean firstStart) {
+            SystemUnderTest system, TestBuilder builder, ProviderSource provider, boolean firstStart) {
         if (firstStart && !TimingOptions.allowsFirstStart(system, provider::hasCapability)) {
             return Optional.of(FIRST_START + " needs a system from a Compose file, on provider docker");
         }
         try {
-            FaultKind unused = kind("disk", trial);
+            FaultKind unused = kind("disk", builder);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(
@@ -292,7 +293,7 @@ public record Guarantees(
         return free ? List.of(3, 3, 3, range.preset()) : List.of(range.preset());
     }
 
-    private static TestBuilder trial(SystemUnderTest system, Check check, int nodes, ProviderSource provider) {
+    private static TestBuilder builder(SystemUnderTest system, Check check, int nodes, ProviderSource provider) {
         TestBuilder test = new TestBuilder(system, check.workload())
                 .provider(provider)
                 .lacking(provider::lacking)
@@ -303,7 +304,7 @@ public record Guarantees(
         return test;
     }
 
-    private List<AllowedFault> faults(SystemUnderTest system, TestBuilder trial, List<String> leftOut) {
+    private List<AllowedFault> faults(SystemUnderTest system, TestBuilder builder, List<String> leftOut) {
         List<String> maintenance = Faults.names(Faults.maintenance(system));
         List<String> possible = Faults.namesOn(system, Faults.available(system));
         // A kill restarts only a pod's container, and so misses data that is on no persistent volume.
@@ -311,8 +312,8 @@ public record Guarantees(
                         DEFAULT_FAULTS.stream(), possible.stream().filter("pod-delete"::equals), maintenance.stream())
                 .flatMap(names -> names)
                 .toList();
-        List<String> asked = faults.isEmpty() ? List.of(DEFAULT) : faults;
-        List<String> words = asked.stream()
+        List<String> wanted = faults.isEmpty() ? List.of(DEFAULT) : faults;
+        List<String> words = wanted.stream()
                 .filter(word -> !word.equals("none") && !word.startsWith(TRAP))
                 .flatMap(word -> word.equals(DEFAULT) ? defaults.stream() : Stream.of(word))
                 .distinct()
@@ -321,10 +322,10 @@ public record Guarantees(
         List<String> impossible = new ArrayList<>();
         for (String word : words) {
             try {
-                FaultKind kind = kind(word, trial);
+                FaultKind kind = kind(word, builder);
                 allowed.add(new AllowedFault(word, kind, maintenance.contains(word), defaults.contains(kind.name())));
             } catch (IllegalArgumentException e) {
-                if (asked.contains(word)) {
+                if (wanted.contains(word)) {
                     throw e;
                 }
                 impossible.add(word);
@@ -342,12 +343,12 @@ public record Guarantees(
         return allowed;
     }
 
-    private static FaultKind kind(String word, TestBuilder trial) {
+    private static FaultKind kind(String word, TestBuilder builder) {
         if (word.contains("=") || word.contains("+")) {
             throw new IllegalArgumentException(
                     "--faults: hunt chooses weights and combinations itself; name single kinds, not " + word);
         }
-        Test test = trial.faults(List.of(word)).build(new Seed(0));
+        Test test = builder.faults(List.of(word)).build(new Seed(0));
         return ((Planned) test.plan().faults().get(0)).ofKind();
     }
 }

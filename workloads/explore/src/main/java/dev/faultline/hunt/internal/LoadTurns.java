@@ -48,13 +48,13 @@ final class LoadTurns {
             public void note(String text) {}
 
             @Override
-            public void running(Standing standing) {
-                update(round, standing);
+            public void running(Standing status) {
+                update(round, status);
             }
         };
     }
 
-    private synchronized void update(int round, Progress.Standing standing) {
+    private synchronized void update(int round, Progress.Standing status) {
         if (round != current) {
             return;
         }
@@ -62,8 +62,8 @@ final class LoadTurns {
             currentBegan = true;
             currentSince = clock.nanos();
         }
-        currentServed = standing.ok() > 0;
-        if (standing.seconds() >= standing.ofSeconds()) {
+        currentServed = status.ok() > 0;
+        if (status.seconds() >= status.ofSeconds()) {
             end(round);
         }
     }

@@ -71,16 +71,16 @@ public record Observed(
         long firstFault = faults.faults().isEmpty()
                 ? Long.MAX_VALUE
                 : faults.faults().get(0).injectStart() / 1_000_000;
-        List<String> sprung = new ArrayList<>();
+        List<String> fired = new ArrayList<>();
         for (Window window : faults.faults()) {
             effect(window)
-                    .ifPresent(effect -> sprung.add(effect.word() + " "
+                    .ifPresent(effect -> fired.add(effect.word() + " "
                             + requireNonNull(window.proof()).measurements().get(CrashPoints.MEASUREMENT)));
         }
         return new Observed(
                 seen.underLoad().stream().collect(Collectors.toMap(CrashPoints.Seen::point, CrashPoints.Seen::calls)),
                 seen.beforeLoad().stream().map(CrashPoints.Seen::point).collect(Collectors.toSet()),
-                sprung,
+                fired,
                 phrases(folder.logs()),
                 seen.underLoad().stream()
                         .anyMatch(one -> one.point().startsWith("create ")

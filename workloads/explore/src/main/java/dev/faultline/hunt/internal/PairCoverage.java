@@ -186,7 +186,7 @@ final class PairCoverage {
     }
 
     /** Why the hunt cannot pass. A start that was given up is harmless only if another round has shown that its error goes away. */
-    Optional<String> doubt() {
+    Optional<String> whyUnknown() {
         return unconfirmed.entrySet().stream()
                 .filter(entry -> !outlasted.contains(entry.getValue()))
                 .map(entry -> "in round " + entry.getKey().number()

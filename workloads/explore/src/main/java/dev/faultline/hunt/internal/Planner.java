@@ -46,7 +46,7 @@ final class Planner {
     private static final int DRAWS_MAX = 20;
 
     /** About how long a round takes in real time. */
-    static final Duration USUAL_ROUND = Duration.ofSeconds(35);
+    static final Duration TYPICAL_ROUND = Duration.ofSeconds(35);
 
     /** On a cluster, quick crashes and a failover come before the sweeps, because they find the plainest bugs sooner. */
     private static final int ROUNDS_BEFORE_SWEEP = 2;
@@ -162,7 +162,7 @@ final class Planner {
         // Each workload needs a round, and the sweeps leave little time for those.
         boolean pressed = scope.reach().realTime()
                 && !unused.isEmpty()
-                && (swept || left.compareTo(USUAL_ROUND.multipliedBy(unused.size() + 1L)) < 0);
+                && (swept || left.compareTo(TYPICAL_ROUND.multipliedBy(unused.size() + 1L)) < 0);
         Check check = Collections.min(
                 pressed ? unused : checks,
                 Comparator.comparingDouble(one -> workloadTurns.getOrDefault(one.name(), 0.0) + stride(one) / 2));

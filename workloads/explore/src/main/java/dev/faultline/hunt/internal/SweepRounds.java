@@ -33,7 +33,7 @@ final class SweepRounds {
     /** The shares of the budget. Storage matters most on one node, which has no replication, and if the user has asked for disk faults. */
     private static final double STORAGE_SHARE = 0.75;
 
-    private static final double USUAL_SHARE = 0.5;
+    private static final double DEFAULT_SHARE = 0.5;
 
     private static final Duration SHORTEST = Duration.ofSeconds(20);
     private static final Duration LONGEST = Duration.ofMinutes(20);
@@ -41,8 +41,8 @@ final class SweepRounds {
     /** A workload that cannot read back after each trial shows a loss only at the end of its sweep. */
     private static final Duration LONGEST_UNREAD = Duration.ofMinutes(1);
 
-    private static final Duration TO_REPLACE_CLUSTER = Duration.ofSeconds(10);
-    private static final Duration TO_CONFIRM = Duration.ofSeconds(30);
+    private static final Duration REPLACE_TIME = Duration.ofSeconds(10);
+    private static final Duration CONFIRM_TIME = Duration.ofSeconds(30);
     private static final int FRUITLESS_MAX = 2;
 
     /** One of these comes second, because only they see half of a transaction. */
@@ -75,10 +75,10 @@ final class SweepRounds {
                 Style.CRASH_POINTS.weight(scope) == 0 ? List.of() : readable.isEmpty() ? List.of(fallback) : readable);
         boolean storageFirst = scope.nodeCounts().get(0) == 1
                 || scope.reach().traps().stream().anyMatch(effect -> effect != TrapEffect.KILL);
-        long share = Math.round(budget.toSeconds() * (storageFirst ? STORAGE_SHARE : USUAL_SHARE));
+        long share = Math.round(budget.toSeconds() * (storageFirst ? STORAGE_SHARE : DEFAULT_SHARE));
         // Every other workload needs a round too.
         long spare = budget.minus(
-                        Planner.USUAL_ROUND.multipliedBy(scope.checks().size() - checks.size()))
+                        Planner.TYPICAL_ROUND.multipliedBy(scope.checks().size() - checks.size()))
                 .toSeconds();
         time = Duration.ofSeconds(Math.max(share * 3 / 4, Math.min(share, spare)));
         ofLaterChecks = reserve();
@@ -105,7 +105,7 @@ final class SweepRounds {
             List<String> provocations = suspects.stream()
                     .map(text -> ProvokedTrap.parse(text).orElseThrow().provocation())
                     .toList();
-            TestSettings settings = settings(common, suspects, provocations::contains, TO_CONFIRM);
+            TestSettings settings = settings(common, suspects, provocations::contains, CONFIRM_TIME);
             // If no trial has failed, the sweep ended in its final restart or reads.
             return Optional.of(new Plan(
                     checks.element(),
@@ -165,7 +165,7 @@ final class SweepRounds {
         symptoms.addAll(result.symptoms());
         // After a confirmed failure the hunt cannot pass, so untried pairs matter more than the other workloads.
         if (!mustConfirm() || (!isNew && !result.suspicious())) {
-            time = time.minus(TO_REPLACE_CLUSTER)
+            time = time.minus(REPLACE_TIME)
                     .minusMillis(sweep.stream()
                             .flatMap(one -> one.millis().values().stream())
                             .mapToLong(Long::longValue)

@@ -34,7 +34,7 @@ final class TrapChoice {
     /** How often each trap was set, by its effect and event. One that never springs must not keep the others out. */
     private final Map<String, Integer> set = new HashMap<>();
 
-    private final Map<String, Integer> sprung = new HashMap<>();
+    private final Map<String, Integer> fired = new HashMap<>();
 
     private record Candidate(TrapEffect effect, String point) {
         String key() {
@@ -50,7 +50,7 @@ final class TrapChoice {
         seen.points().forEach((point, calls) -> points.merge(point, calls, Math::max));
         startPoints.addAll(seen.startPoints());
         seen.lines().forEach((phrase, count) -> lines.merge(phrase, count, Long::sum));
-        seen.sprung().forEach(trap -> sprung.merge(trap, 1, Integer::sum));
+        seen.sprung().forEach(trap -> fired.merge(trap, 1, Integer::sum));
     }
 
     /** The values of {@code --trap} for an aged cluster. A new file of any name may be its first snapshot. */
@@ -74,7 +74,7 @@ final class TrapChoice {
     }
 
     /** Each point occurs once among them. A trap counts as tried when it is set, and twice more when it springs. */
-    private List<Candidate> leastTried(Collection<String> known, String phase, int most, Dice dice) {
+    private List<Candidate> leastTried(Collection<String> known, String phase, int max, Dice dice) {
         List<TrapEffect> effects =
                 scope.reach().traps().stream().filter(TrapEffect::crashes).toList();
         List<Candidate> all = effects.stream()
@@ -88,13 +88,13 @@ final class TrapChoice {
                                 .mapToInt(effect -> tries(new Candidate(effect, one.point()).key() + phase))
                                 .sum()))
                 .forEach(one -> chosen.putIfAbsent(one.point(), one));
-        List<Candidate> first = chosen.values().stream().limit(most).toList();
+        List<Candidate> first = chosen.values().stream().limit(max).toList();
         first.forEach(one -> set.merge(one.key() + phase, 1, Integer::sum));
         return first;
     }
 
     private int tries(String key) {
-        return set.getOrDefault(key, 0) + 2 * sprung.getOrDefault(key, 0);
+        return set.getOrDefault(key, 0) + 2 * fired.getOrDefault(key, 0);
     }
 
     /** The values of {@code --trap} for a round with triggers: the rarest of the lines that were tried least, and a leader change. */

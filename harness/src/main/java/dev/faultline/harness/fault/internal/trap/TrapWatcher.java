@@ -27,7 +27,7 @@ public final class TrapWatcher implements Traps {
     private static final Duration RENEWAL = Duration.ofMillis(500);
 
     /** A held call goes on after this time unless it is claimed, so a trap cannot block a step of the harness for good. */
-    private static final Duration TO_CLAIM = Timeouts.seconds(5);
+    private static final Duration CLAIM_TIMEOUT = Timeouts.seconds(5);
 
     private final Cluster cluster;
     private final Owner owner;
@@ -58,7 +58,7 @@ public final class TrapWatcher implements Traps {
     private void watch(Node node) {
         try {
             while (closed.getCount() > 0) {
-                if (!look(node)) {
+                if (!poll(node)) {
                     boolean unused = closed.await(RENEWAL.toMillis(), TimeUnit.MILLISECONDS);
                 }
             }
@@ -71,14 +71,14 @@ public final class TrapWatcher implements Traps {
     }
 
     /** Waits for a trap to spring. Returns false if the node's helper cannot be reached. */
-    private boolean look(Node node) {
+    private boolean poll(Node node) {
         try {
             DiskHelper disk = DiskHelper.on(cluster, node);
-            String[] sprung = disk.command(words(owner.armed(node.name()), "watch", Long.toString(RENEWAL.toMillis())))
+            String[] fired = disk.command(words(owner.armed(node.name()), "watch", Long.toString(RENEWAL.toMillis())))
                     .split("\t", -1);
-            if (sprung.length == 3) {
-                FileCall held = new FileCall(sprung[1], sprung[2], 1, Optional.of(node.name()), false);
-                if (closed.getCount() == 0 || !owner.takes(Integer.parseInt(sprung[0]), held)) {
+            if (fired.length == 3) {
+                FileCall held = new FileCall(fired[1], fired[2], 1, Optional.of(node.name()), false);
+                if (closed.getCount() == 0 || !owner.takes(Integer.parseInt(fired[0]), held)) {
                     release(node);
                 }
             }
@@ -91,7 +91,7 @@ public final class TrapWatcher implements Traps {
 
     private static String[] words(Map<Integer, FileCall> traps, String... command) {
         List<String> words = new ArrayList<>(List.of(command));
-        words.add(Long.toString(TO_CLAIM.toMillis()));
+        words.add(Long.toString(CLAIM_TIMEOUT.toMillis()));
         traps.forEach((number, trap) -> Collections.addAll(
                 words, number.toString(), trap.call(), trap.file(), Integer.toString(trap.occurrence())));
         return words.toArray(String[]::new);

@@ -52,7 +52,7 @@ public final class PointSweep {
 
     private static final long REPORTS_APART_NANOS = Duration.ofMinutes(1).toNanos();
     private static final Logger LOG = LoggerFactory.getLogger(PointSweep.class);
-    private static final Duration NAMED_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration NAMED_TIMEOUT = Duration.ofSeconds(15);
     private static final int REPETITIONS_MIN = 3;
     private static final Duration TO_STOP = Timeouts.seconds(10);
 
@@ -62,7 +62,7 @@ public final class PointSweep {
     private final Test test;
     private final Field field;
     private final FaultControl faults;
-    private final Pace pace;
+    private final Pace pacing;
     private final Progress progress;
     private final Earlier earlier;
     private final FileCalls calls;
@@ -87,7 +87,7 @@ public final class PointSweep {
             Test test,
             Field field,
             FaultControl faults,
-            Pace pace,
+            Pace pacing,
             FileCalls calls,
             Earlier earlier,
             Progress progress) {
@@ -95,7 +95,7 @@ public final class PointSweep {
         this.test = test;
         this.field = field;
         this.faults = faults;
-        this.pace = pace;
+        this.pacing = pacing;
         this.calls = calls;
         this.earlier = earlier;
 
@@ -113,7 +113,7 @@ public final class PointSweep {
                 test.seed().fork("order").dice());
         earlier.trials().forEach(order::learn);
 
-        trials = new Trials(test, field, load, faults, pace.mayHit(), census, calls, earlier.symptoms());
+        trials = new Trials(test, field, load, faults, pacing.mayHit(), census, calls, earlier.symptoms());
         steps = trials.steps;
     }
 
@@ -183,7 +183,7 @@ public final class PointSweep {
         census.addStart(calls.beforeLoad());
         field.cluster().names().forEach(node -> census.addStart(calls.take(node)));
         steps.startLoad();
-        steps.await(pace.firstFault(), () -> false);
+        steps.await(pacing.firstFault(), () -> false);
         steps.write();
     }
 
@@ -250,10 +250,10 @@ public final class PointSweep {
             chains.get(chains.size() - 1).add(new TrialOrder.Choice(null, trap));
         }
         for (int turn = 0; turn < REPETITIONS_MIN || mayGoOn(); turn++) {
-            chains.forEach(chain -> perform(chain, NAMED_PATIENCE));
+            chains.forEach(chain -> perform(chain, NAMED_TIMEOUT));
             steps.write();
         }
-        for (int i = 0; i < named.size() && !pace.optionalTriggers(); i++) {
+        for (int i = 0; i < named.size() && !pacing.optionalTriggers(); i++) {
             if (IntStream.iterate(i, at -> at < trials.done().size(), at -> at + named.size())
                     .allMatch(at -> trials.done().get(at).fault() == null)) {
                 faults.addIncident("the trap " + named.get(i).text() + " never sprang");
@@ -289,7 +289,7 @@ public final class PointSweep {
             faults.addIncident("no trap sprang, so the nodes may not write to their data directory");
         }
         for (PlanEntry entry : test.plan().faults()) {
-            if (pace.isFinal(entry, test.shape().timeLimit())) {
+            if (pacing.isFinal(entry, test.shape().timeLimit())) {
                 steps.inject(faults.add(((Scheduled) entry).fault(), entry.hold(), List.of()));
                 steps.settle();
             }

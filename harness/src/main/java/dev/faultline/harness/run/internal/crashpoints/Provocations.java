@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 final class Provocations {
     private static final String LEADER = "leader";
     private static final String FOLLOWER = "follower";
-    private static final Duration TO_FAIL_OVER = Duration.ofSeconds(20);
+    private static final Duration FAILOVER_TIME = Duration.ofSeconds(20);
 
     /** While a node is to fall behind, the clients send this many times their usual rate. */
     private static final int LAG_SPEED = 20;
@@ -151,11 +151,11 @@ final class Provocations {
             String leader = leaderOf(node).orElseThrow();
             arm.run();
             kill(leader);
-            served = steps.writeWithout(leader, SweepSteps.WRITES, test.shape().rate(), TO_FAIL_OVER);
+            served = steps.writeWithout(leader, SweepSteps.WRITES, test.shape().rate(), FAILOVER_TIME);
         } else {
             kill(node);
             long began = field.clock().nanos();
-            served = missed == 0 || steps.writeWithout(node, missed, lagRate(), TO_FAIL_OVER);
+            served = missed == 0 || steps.writeWithout(node, missed, lagRate(), FAILOVER_TIME);
             lagNanos = missed == 0 ? lagNanos : field.clock().nanos() - began;
             arm.run();
         }

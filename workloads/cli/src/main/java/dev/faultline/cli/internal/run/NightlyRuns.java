@@ -70,19 +70,19 @@ final class NightlyRuns {
         String command = named == null
                 ? resolved.command()
                 : named.command(Places.program(), seed.value(), resolved.system(), entry.options().classPath);
-        if (end instanceof Judged judged) {
-            VerdictRecord verdict = judged.verdict();
+        if (end instanceof Judged checked) {
+            VerdictRecord verdict = checked.verdict();
             List<String> symptoms = entry.listed().knownBugs().symptoms(verdict);
             if (entry.listed().knownBugs().mute(symptoms)) {
                 expected = verdict.verdict();
             } else if (expectation.missesSymptom(verdict)) {
                 expected += " with the symptom \"" + expectation.symptom().orElseThrow() + "\"";
                 console.line("the run was expected to be " + expected);
-            } else if (expectation.isKnownStall(verdict, judged.folder())) {
+            } else if (expectation.isKnownStall(verdict, checked.folder())) {
                 expected = verdict.verdict();
                 console.line("the run passes, because its data is valid and its log shows a known stall of the system");
             }
-            String report = "../" + results.relativize(judged.folder().report());
+            String report = "../" + results.relativize(checked.folder().report());
             return new Ran(
                     seed.value(),
                     verdict.verdict(),
