@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
  */
 final class Containers implements Nodes {
 
-    private static final String LIFETIME = "120";
+    private static final String LIFETIME = "600";
 
     private final List<String> ids = new ArrayList<>();
     private final Images images;
@@ -49,17 +49,17 @@ final class Containers implements Nodes {
 
     @Override
     public String nodeWithDisk() {
-        return start(
-                "--device",
-                "/dev/fuse",
-                "--cap-add",
-                "SYS_ADMIN",
-                "--security-opt",
-                "apparmor=unconfined",
-                "--entrypoint",
-                "sleep",
-                images.node(),
-                LIFETIME);
+        return nodeThatMounts();
+    }
+
+    /** The same, and it may use loop devices and their control device. */
+    String nodeWithLoopDevices() {
+        return nodeThatMounts("--device-cgroup-rule=b 7:* rwm", "--device-cgroup-rule=c 10:237 rwm");
+    }
+
+    private String nodeThatMounts(String... options) {
+        Stream<String> common = Stream.of("--device=/dev/fuse", "--cap-add=SYS_ADMIN", "--security-opt=apparmor=unconfined", "--entrypoint=sleep", images.node(), LIFETIME);
+        return start(Stream.concat(Stream.of(options), common).toArray(String[]::new));
     }
 
     /** Starts a node as the harness does, with these keys in its environment. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -96,12 +97,87 @@ class DiskIT {
 
     /** As ext4 and XFS have it, on which programs rely that sync no directories. */
     @Test
-    void names_survive_by_any_sync_after_them_unless_it_is_to_be_strict() {
+    void names_survive_by_a_commit_of_the_journal_unless_the_disk_is_strict() {
         on("faultline-disk journal");
         assertThat(left("mkdir -p s/t && printf 1 > s/t/f && sync s/t/f")).isEqualTo("./s/t/f 1");
         assertThat(left("printf 2 > n && mv s/t/f s/g && rmdir s/t && sync n")).isEqualTo("./n 2\n./s/g 1");
         assertThat(left("rm n && printf 3 >> s/g")).as("no sync after it").isEqualTo("./n 2\n./s/g 1");
         assertThat(left("printf 4 > h && mv h n && sync s")).isEqualTo("./n 4\n./s/g 1");
+    }
+
+    @Test
+    void a_sync_commits_the_journal_only_if_that_holds_a_change_to_its_file() {
+        on("faultline-disk journal && cd /data && printf 1 > log && printf x > a && sync log a");
+        assertThat(left("mv a b && sync log")).isEqualTo("./a x\n./log 1");
+        assertThat(left("mv a b && printf 2 1<> log && sync -d log")).isEqualTo("./a x\n./log 2");
+        assertThat(left("mv a b && printf 3 1<> log && sync log")).isEqualTo("./b x\n./log 3");
+        assertThat(left("mv b c && printf 4 >> log && sync -d log")).isEqualTo("./c x\n./log 34");
+        assertThat(left("mv c d && sync d")).isEqualTo("./d x\n./log 34");
+    }
+
+    @Test
+    void a_moved_directory_is_in_the_parent_that_was_synced_last() {
+        on("cd /data && mkdir -p a/d b && printf 1 > a/d/f && faultline-disk sync");
+        assertThat(left("mv a/d b && sync b")).isEqualTo("./b/d/f 1");
+        assertThat(left("mv b/d a && sync a")).isEqualTo("./a/d/f 1");
+        assertThat(left("mv a/d . && mv a d && sync d")).as("never below itself").isEqualTo("./a/d/f 1");
+    }
+
+    @Test
+    void inode_numbers_survive_and_stay_distinct() {
+        String before = on("cd /data && touch a b c d && mkdir e && sync . && stat -c %i *");
+        assertThat(on("faultline-disk lose && stat -c %i /data/*")).isEqualTo(before);
+        assertThat(on("cd /data && touch f g h && stat -c %i *").lines()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_full_disk_refuses_only_what_needs_a_new_block() {
+        on("cd /data && printf 1 > a && fallocate -l 8192 b && sync a b . && faultline-disk lose && faultline-disk full 0");
+        on("cd /data && printf 2 >> a && printf %08192d 0 1<> b && truncate -s 9000 sparse && sync a b");
+        for (String line : List.of("env printf 1 >> b", "env printf 1 1<> sparse", "env printf %05000d 0 >> a", "mkdir d")) {
+            assertThat(containers.tryOn(node, "cd /data && " + line)).contains("No space left on device");
+        }
+        assertThat(on("stat -c %s /data/a")).as("a short write").isEqualTo("4096");
+    }
+
+    @Test
+    void a_retry_of_a_failed_sync_does_not_write_its_pages() {
+        String failure = """
+                printf old > a && sync a . && perl -MIO::Handle -e 'open F, "+<a"; syswrite F, "new";
+                    `faultline-disk eio s 1000 1`; F->sync and die; `faultline-disk clear`; %s; F->sync or die' && grep -q new a""";
+        assertThat(left(failure.formatted(""))).isEqualTo("./a old");
+        assertThat(left(failure.formatted("syswrite F, 2"))).isEqualTo("./a new2");
+        assertThat(left(failure.formatted("open F, \"a\""))).isEqualTo("./a new");
+    }
+
+    /** The files that many seeds leave after these lines. A page shows as its letter, or as _ if it has zeros. */
+    private List<String> reordered(String synced, String unsynced) {
+        return on("""
+                pages() { for p; do printf %%04096d 0 | tr 0 $p; done; }
+                set -e; cd /data; faultline-disk journal
+                for seed in $(seq 60); do
+                    rm -f *; %s; faultline-disk sync; %s; faultline-disk lose reorder $seed > /dev/null
+                    echo * $(cat * | tr '\\0' _ | fold -w 4096 | cut -c 1)
+                done""".formatted(synced, unsynced)).lines().toList();
+    }
+
+    @Test
+    void any_subset_of_the_unsynced_pages_can_survive_but_never_all() {
+        assertThat(reordered("pages a b > f; pages c > g", "pages A B 1<> f; pages C 1<> g"))
+                .containsOnly("f g a b c", "f g A b c", "f g a B c", "f g a b C", "f g A B c", "f g A b C", "f g a B C");
+    }
+
+    @Test
+    void an_append_can_leave_zeros_and_never_outlives_an_earlier_rename() {
+        assertThat(reordered("pages a > f", "mv f g; pages B C >> g"))
+                .containsOnly("f a", "g a", "g a B", "g a B _", "g a _ C", "g a _ _");
+    }
+
+    @Test
+    void a_torn_overwrite_keeps_the_earlier_writes_to_its_sector() {
+        on("cd /data && printf %01000d 0 > t && sync t . && { printf a; printf %0600d 1; } 1<> t");
+        assertThat(on("faultline-disk lose torn 1")).endsWith("bytes\t/t\t1\t89\t1\t512\t512\t1\t0\t1000\t1000");
+        assertThat(on("head -c 2 /data/t")).isEqualTo("a0");
     }
 
     @Test
@@ -205,7 +281,7 @@ class DiskIT {
         on("faultline-disk eio s 1000 1");
         assertThat(containers.tryOn(node, "sync /data/f")).contains("Input/output error");
         on("faultline-disk clear; faultline-disk full 0");
-        assertThat(containers.tryOn(node, "printf 2 > /data/g")).contains("No space left on device");
+        assertThat(containers.tryOn(node, "env printf 2 > /data/g")).contains("No space left on device");
         on("faultline-disk clear; printf 2 > /data/g; sync /data/g");
         on("faultline-disk full 1000");
         assertThat(containers.tryOn(node, "head -c 2000 /dev/zero > /data/h")).contains("No space left on device");
@@ -322,6 +398,7 @@ class DiskIT {
                         "kill -9 $! && faultline-disk release killed"))
                 .isEqualTo("1\twrite\tlog.#\nfailed");
         assertThat(on(DUMP)).isEqualTo("./log.7 12");
+        assertThat(on("faultline-disk calls")).endsWith("write 1 byte at 1 of log.7\nwrite 1 byte at 2 of log.7");
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.Set;
 /** Dispatches faults to their simulated implementations. Faults without one use the same code as on real nodes. */
 final class SimulatedFaults {
     private static final MembershipChange MEMBERSHIP = new MembershipChange();
-    private static final Set<String> KILLING = Set.of("lose", "torn");
+    private static final Set<String> KILLING = Set.of("lose", "torn", "reorder");
     private static final Set<String> DAMAGING = Set.of("flip", "truncate");
 
     private SimulatedFaults() {}

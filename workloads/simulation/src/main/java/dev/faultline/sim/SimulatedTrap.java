@@ -44,6 +44,7 @@ final class SimulatedTrap implements Injection {
         this.report = switch (trap.effect()) {
             case KILL -> world.crash(node);
             case TORN -> world.crash(node, PowerLoss.TEARING);
+            case REORDER -> world.crash(node, PowerLoss.REORDERING);
             case LOSE, LOSE_STRICT -> world.crash(node, PowerLoss.TOTAL);
             case EIO, FULL, DELAY -> null;
         };

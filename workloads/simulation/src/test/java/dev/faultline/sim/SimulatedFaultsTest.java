@@ -137,7 +137,7 @@ class SimulatedFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn"})
+    @ValueSource(strings = {"lose", "torn", "reorder"})
     void writes_of_all_nodes_at_once_are_lost_and_torn(String shape) {
         comeUp();
         Evidence evidence = evidence(resolve(disk(shape, Target.ALL)), () -> {});
@@ -145,7 +145,7 @@ class SimulatedFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn"})
+    @ValueSource(strings = {"lose", "torn", "reorder"})
     void where_nothing_is_written_no_write_is_lost_or_torn(String shape) {
         comeUpIdle();
         Evidence evidence = evidence(resolve(disk(shape, Target.ONE)), () -> {});

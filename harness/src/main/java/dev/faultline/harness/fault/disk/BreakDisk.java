@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param shape one of {@link DiskFault#SHAPES}
  * @param amount for a slow disk, the delay of each call in milliseconds; for I/O errors, how many of 1000 writes and
  *     syncs fail; otherwise 0
- * @param seed decides where a write is torn, which calls fail, and which file is damaged where
+ * @param seed decides where a write is torn, which pages survive, which calls fail, and which file is damaged where
  * @param files for flip and truncate, a glob that the damaged file's name or its path in the data directory must match;
  *     empty for any file
  */
@@ -60,6 +60,7 @@ public record BreakDisk(SortedSet<String> targets, String shape, int amount, int
         return switch (shape) {
             case "lose" -> "kill " + nodes + ", losing what was not synced";
             case "torn" -> "kill " + nodes + ", tearing a write that was not synced";
+            case "reorder" -> "kill " + nodes + ", keeping only some unsynced pages";
             case "flip" -> "flip a bit of the data of " + nodes;
             case "truncate" -> "cut short a file of the data of " + nodes;
             case "lie" -> "syncs that lie on " + nodes + ", then kill";
@@ -105,7 +106,7 @@ public record BreakDisk(SortedSet<String> targets, String shape, int amount, int
 
     /** Whether it discards writes that were not synced. Its proof needs a node that is writing. */
     public boolean losesWrites() {
-        return shape.equals("lose") || shape.equals("torn") || shape.equals("lie");
+        return shape.equals("lose") || shape.equals("torn") || shape.equals("reorder") || shape.equals("lie");
     }
 
     private boolean damagesFiles() {

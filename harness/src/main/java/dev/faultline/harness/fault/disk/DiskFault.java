@@ -50,7 +50,7 @@ public final class DiskFault implements FaultKind {
     /** The shapes of random faults. A system that syncs before it acknowledges loses no data under them. */
     private static final List<String> DRAWN = List.of("lose", "torn", "slow", "eio", "full");
 
-    static final List<String> SHAPES = List.of("lose", "torn", "slow", "eio", "full", "lie", "flip", "truncate");
+    static final List<String> SHAPES = List.of("lose", "torn", "slow", "eio", "full", "lie", "flip", "truncate", "reorder");
 
     private static final List<Integer> SLOW_MILLIS = List.of(20, 40, 60);
     private static final int MILLIS_MAX = 60_000;
@@ -101,7 +101,7 @@ public final class DiskFault implements FaultKind {
         Optional<TrapEffect> trap = TrapEffect.ofShape(shape);
         Stream<FaultEffect> effects = switch (trap.map(TrapEffect::word).orElse(shape)) {
             case "kill", "lose", "lose-strict" -> Stream.of(FaultEffect.KILLS);
-            case "torn" -> Stream.of(FaultEffect.KILLS, FaultEffect.TEARS_WRITES);
+            case "torn", "reorder" -> Stream.of(FaultEffect.KILLS, FaultEffect.TEARS_WRITES);
             case "lie", "flip", "truncate" -> Stream.of(FaultEffect.KILLS, FaultEffect.DAMAGES_DATA);
             case "eio", "full" -> Stream.of(FaultEffect.FAILS_IO);
             default -> Stream.empty();

@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.fault.internal.trap.Loss;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.system.SystemUnderTest.Process;
@@ -106,12 +107,10 @@ final class LostWritesInjection implements Injection {
     private void crash() {
         AllAtOnce.each(nodes, node -> revival.signal(node, Objects.requireNonNull(victims.get(node.name())), "-KILL"));
         AllAtOnce.each(nodes, node -> {
-            NodeDisk disk = new NodeDisk(field.cluster(), node);
-            String said = fault.shape().equals("torn")
-                    ? disk.command("lose", "torn", Integer.toString(fault.seed()))
-                    : disk.command("lose");
+            DiskHelper disk = DiskHelper.on(field.cluster(), node);
+            Loss loss = disk.cutPower(fault.shape(), fault.seed());
             if (revival.gone(node)) {
-                losses.put(node.name(), Loss.parse(said));
+                losses.put(node.name(), loss);
             }
             disk.command("clear");
         });

@@ -3,21 +3,34 @@ package dev.faultline.harness.fault.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.internal.trap.Loss;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LossTest {
     @Test
     void what_the_disk_says_it_discarded_is_added_up() {
-        Loss loss = Loss.parse("bytes\t/wal\t96\t71\t64\t64\nbytes\t/db\t8192\t508\t32\t32\nname\t/new\tlost\n"
-                + "torn\t/db\t20480\t4096\t1536\n");
-        assertThat(loss).isEqualTo(new Loss(8288, 579, 2, 1, 1536, 4096));
+        Loss loss = Loss.parse("""
+                torn\t/db\t20480\t4096\t1536
+                bytes\t/wal\t71\t96\t1\t64\t0\t0\t0\t160\t64
+                name\t/old\tremoval
+                name\t/new\tcreation
+                bytes\t/db\t508\t6656\t2\t0\t1536\t1\t20480\t32768\t32768
+                """);
+        List<String> details = List.of(
+                "db: kept 1536 bytes at 20480, dropped 6656 bytes in 2 ranges from 0",
+                "wal: kept nothing, dropped 96 bytes at 64, size 64 instead of 160",
+                "new: its creation was undone",
+                "old: its removal was undone");
+        assertThat(loss).isEqualTo(new Loss(8288, 579, 2, 2, 1536, 4096, details));
+        assertThat(loss.numbers()).containsEntry("files", details);
+        assertThat(loss.toString()).contains(details.subList(0, 3)).endsWith("; and 1 more]");
         assertThat(loss.any()).isTrue();
         assertThat(loss.torn()).isTrue();
     }
 
     @Test
     void what_reads_as_before_is_no_loss() {
-        Loss loss = Loss.parse("bytes\t/wal\t96\t0\t64\t64\n");
+        Loss loss = Loss.parse("bytes\t/wal\t0\t96\t1\t0\t0\t0\t0\t96\t96\n");
         assertThat(loss.any()).isFalse();
         assertThat(loss.torn()).isFalse();
         assertThat(Loss.parse("")).isEqualTo(Loss.NONE);

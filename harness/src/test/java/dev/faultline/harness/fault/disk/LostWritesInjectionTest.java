@@ -28,7 +28,7 @@ class LostWritesInjectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn", "lie"})
+    @ValueSource(strings = {"lose", "torn", "lie", "reorder"})
     void processes_that_are_gone_with_what_they_wrote_are_proved(String shape) {
         Evidence evidence = evidence(shape);
         assertThat(evidence.proved()).isTrue();
@@ -39,7 +39,7 @@ class LostWritesInjectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn", "lie"})
+    @ValueSource(strings = {"lose", "torn", "lie", "reorder"})
     void where_nothing_was_written_nothing_is_proved(String shape) {
         cluster.host("n1").disk.idle = true;
         cluster.host("n3").disk.idle = true;
@@ -64,7 +64,7 @@ class LostWritesInjectionTest {
 
     /** As replicas that hear nothing while their primary waits for its disk. */
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn", "lie"})
+    @ValueSource(strings = {"lose", "torn", "lie", "reorder"})
     void a_node_that_had_nothing_to_lose_lost_all_of_it(String shape) {
         cluster.host("n3").disk.idle = true;
         Evidence evidence = evidence(shape);
@@ -75,7 +75,7 @@ class LostWritesInjectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lose", "torn", "lie"})
+    @ValueSource(strings = {"lose", "torn", "lie", "reorder"})
     void writes_that_can_still_be_read_are_not_lost(String shape) {
         cluster.host("n1").disk.readsTheSame = true;
         cluster.host("n3").disk.readsTheSame = true;

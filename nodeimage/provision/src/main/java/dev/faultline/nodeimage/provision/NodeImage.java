@@ -43,6 +43,8 @@ record NodeImage(Machine machine, Docker docker, Path scratch) {
             "disk/operations.c",
             "disk/state.c",
             "disk/loss.c",
+            "disk/ranges.c",
+            "disk/survivors.c",
             "disk/points.c",
             "disk/record.c",
             "disk/images.c",

@@ -26,7 +26,7 @@ public record CrashReport(int node, long incarnation, List<FileLoss> files, List
      * @param sizeAfter the size after the crash
      * @param tornOffset the start of a torn write, whose bytes may now have any value
      * @param tornLength its length, or 0 if no write was torn
-     * @param zeroed the number of bytes that are now zero because their sync had failed
+     * @param zeroed the number of bytes that are now zero because their sync had failed or was interrupted
      */
     public record FileLoss(
             String file,

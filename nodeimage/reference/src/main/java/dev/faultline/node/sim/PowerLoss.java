@@ -13,5 +13,7 @@ public enum PowerLoss {
     /** One append is torn: only part of it survives, or its last sector holds garbage. */
     TEARING,
     /** Nothing survives, and neither does an unsynced change to the directory. */
-    TOTAL
+    TOTAL,
+    /** One append leaves zeros, and each later one survives or leaves zeros too. */
+    REORDERING
 }

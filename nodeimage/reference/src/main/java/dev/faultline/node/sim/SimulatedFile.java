@@ -139,7 +139,15 @@ final class SimulatedFile {
         int kept = kept(changes, loss, dice);
         boolean tears = loss == PowerLoss.TEARING;
         int[] torn = {0, 0};
-        if (loss != PowerLoss.TOTAL
+        if (loss == PowerLoss.REORDERING) {
+            int end = kept;
+            for (; end < changes.size() && changes.get(end) instanceof Append append; end++) {
+                if (end == kept || dice.nextBoolean()) {
+                    holes.add(new int[] {append.before, append.after});
+                }
+            }
+            unsynced.cutTo(end);
+        } else if (loss != PowerLoss.TOTAL
                 && kept < changes.size()
                 && changes.get(kept) instanceof Append append
                 && (tears || dice.nextBoolean())) {

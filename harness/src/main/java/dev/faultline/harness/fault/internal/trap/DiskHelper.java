@@ -28,6 +28,12 @@ public record DiskHelper(Shell shell) {
         return of(cluster, node).orElseThrow(() -> new IllegalStateException(node + " has no disk that can fail"));
     }
 
+    /** Discards unsynced data, except for what this shape of a power failure keeps. The system must have been killed. */
+    public Loss cutPower(String shape, int seed) {
+        boolean keeps = shape.equals("torn") || shape.equals("reorder");
+        return Loss.parse(keeps ? command("lose", shape, Integer.toString(seed)) : command("lose"));
+    }
+
     /** Runs one of its commands, and returns what it printed. */
     public String command(String... words) {
         return shell.exec(

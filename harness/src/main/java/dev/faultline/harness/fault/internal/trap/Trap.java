@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * The fault that follows a {@link Trigger.FileCall}. It has no target until the trap has sprung.
  *
- * @param seed decides where a write is torn
+ * @param seed decides where a write is torn, or which pages survive
  * @param sprung the call that is held, with its node; empty until then
  * @param restarts whether the heal kills and restarts a process that has survived the effect
  */
@@ -91,7 +91,7 @@ public record Trap(TrapEffect effect, int seed, Optional<FileCall> sprung, boole
 
     @Override
     public Map<String, Object> fields() {
-        return effect == TrapEffect.TORN ? Map.of("seed", seed) : Map.of();
+        return effect == TrapEffect.TORN || effect == TrapEffect.REORDER ? Map.of("seed", seed) : Map.of();
     }
 
     @Override

@@ -17,7 +17,8 @@ public enum TrapEffect {
     LOSE_STRICT("lose-strict", "%s lost power before %s, under strict rules for directories"),
     EIO("eio", "on %s, %s failed with an I/O error"),
     FULL("full", "on %s, %s failed for lack of space"),
-    DELAY("delay", "the disk of %s hung at %s");
+    DELAY("delay", "the disk of %s hung at %s"),
+    REORDER("reorder", "%s lost power before %s, which can keep any of the unsynced pages");
 
     private final String word;
     private final String sentence;
@@ -72,7 +73,7 @@ public enum TrapEffect {
     /** Only a write that is waiting for its sync can be torn, and a deletion needs no space. */
     public boolean appliesTo(String call) {
         return switch (this) {
-            case TORN, DELAY -> call.equals("sync");
+            case TORN, REORDER, DELAY -> call.equals("sync");
             case FULL -> !call.equals("delete") && !call.equals("sync");
             default -> true;
         };

@@ -26,6 +26,7 @@ final class TrapInjection implements Injection {
     private final DiskHelper disk;
     private final Revival revival;
     private final SystemUnderTest.Process victim;
+    private final List<String> lastCalls;
     private final long from;
     private long to;
     private boolean gone;
@@ -42,6 +43,7 @@ final class TrapInjection implements Injection {
         this.disk = DiskHelper.on(field.cluster(), node);
         this.revival = new Revival(field);
         this.victim = revival.victim(node);
+        this.lastCalls = disk.command("calls").lines().toList();
         if (trap.effect().crashes()) {
             crash();
         } else if (trap.effect() != TrapEffect.DELAY) {
@@ -53,10 +55,10 @@ final class TrapInjection implements Injection {
     /** The process cannot exit until its held calls have returned. */
     private void crash() {
         kill();
-        switch (trap.effect()) {
-            case KILL -> disk.command("release", "killed");
-            case TORN -> loss = Loss.parse(disk.command("lose", "torn", Integer.toString(trap.seed())));
-            default -> loss = Loss.parse(disk.command("lose"));
+        if (trap.effect() == TrapEffect.KILL) {
+            disk.command("release", "killed");
+        } else {
+            loss = disk.cutPower(trap.effect().word(), trap.seed());
         }
         gone = revival.gone(node);
     }
@@ -110,7 +112,7 @@ final class TrapInjection implements Injection {
     @Override
     public Evidence evidence() {
         FileCall call = trap.sprung().orElseThrow();
-        Map<String, Object> numbers = new TreeMap<>(Map.of(CrashPoints.MEASUREMENT, call.point()));
+        Map<String, Object> numbers = new TreeMap<>(Map.of(CrashPoints.MEASUREMENT, call.point(), "calls", lastCalls));
         String outcome;
         if (trap.effect().crashes()) {
             numbers.put(FailedStarts.KILLED, victim.pid());

@@ -95,7 +95,7 @@ final class TrialOrder {
         String below = point.file().equals(".") ? "" : point.file() + "/";
         return effects.stream()
                 .filter(effect -> effect.appliesTo(point.call()))
-                .filter(effect -> effect != TrapEffect.TORN
+                .filter(effect -> (effect != TrapEffect.TORN && effect != TrapEffect.REORDER)
                         || points.stream().noneMatch(other -> other.file().startsWith(below)));
     }
 
@@ -216,7 +216,7 @@ final class TrialOrder {
             case LOSE, LOSE_STRICT -> List.of("sync", "rename", "delete").contains(call);
             case EIO -> call.equals("sync") || call.equals("write");
             case FULL -> call.equals("write") || call.equals("resize");
-            case TORN -> true;
+            case TORN, REORDER -> true;
             case DELAY -> false;
         };
     }

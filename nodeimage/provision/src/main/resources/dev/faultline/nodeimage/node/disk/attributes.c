@@ -16,6 +16,8 @@ static void reply_status(fuse_req_t request, const struct node *node, int failed
     struct stat st;
     if (!failed)
         failed = node_stat(node, &st);
+    if (node != node_of(FUSE_ROOT_ID))
+        st.st_ino = node->number;
     pthread_mutex_unlock(&lock);
     if (failed)
         fuse_reply_err(request, -failed);
@@ -53,6 +55,7 @@ static void op_setattr(fuse_req_t request, fuse_ino_t id, struct stat *wanted, i
         inode->uid = st.st_uid;
         inode->gid = st.st_gid;
         record_status(inode, node->path);
+        status_changed(inode);
         inode_release(inode);
     }
     reply_status(request, node, failed);
@@ -154,6 +157,7 @@ static void op_setxattr(fuse_req_t request, fuse_ino_t id, const char *name, con
         struct inode *inode = inode_hold(&st);
         record("attribute");
         inode->attributes_synced = false;
+        status_changed(inode);
         journal_dirty = true;
         inode_release(inode);
     }

@@ -12,6 +12,7 @@
 /* A file that the kernel has looked up. It costs a descriptor only after it has lost the name by which it was last found. */
 struct node {
     ino_t ino; /* 0 if a power failure has removed the file */
+    ino_t number; /* what programs see instead */
     mode_t type;
     uint64_t lookups;
     char *path; /* empty for the root, and otherwise with a leading slash */
@@ -26,7 +27,7 @@ const char *node_place(const struct node *node); /* for calls relative to volati
 int node_flags(const struct node *node); /* for the same calls */
 int node_stat(const struct node *node, struct stat *st);
 char *child_path(char path[LONG_PATH], fuse_ino_t parent, const char *name);
-void node_found(const char *path, int pin, struct fuse_entry_param *entry); /* takes over the pin; the caller has set entry->attr */
+void node_found(const char *path, int pin, struct fuse_entry_param *entry); /* takes over the pin, and renumbers entry->attr */
 void node_forget(fuse_ino_t id, uint64_t lookups);
 int node_pin(const char *path, const struct stat *st); /* before the name goes */
 void nodes_renamed(const char *from, const char *to, bool exchanged);

@@ -15,12 +15,11 @@ static bool number(const char *word, long long most, long long *value) {
 }
 
 static int stats(FILE *out) {
-    struct unsynced_write write;
     fprintf(out, "reads\t%ju\nwrites\t%ju\nbytesWritten\t%ju\nsyncs\t%ju\ndirectorySyncs\t%ju\n", counters.reads,
             counters.writes, counters.bytes_written, counters.syncs, counters.dir_syncs);
     fprintf(out, "syncsLiedTo\t%ju\neio\t%ju\nenospc\t%ju\ndelays\t%ju\n", counters.syncs_lied, counters.eio,
             counters.enospc, counters.delays);
-    fprintf(out, "bytesUnsynced\t%jd\ntearable\t%d\nbytesUsed\t%jd\n", (intmax_t)bytes_dirty(), tearable(&write) != NULL,
+    fprintf(out, "bytesUnsynced\t%jd\ntearable\t%d\nbytesUsed\t%jd\n", (intmax_t)bytes_dirty(), tearable(),
             (intmax_t)bytes_used());
     fprintf(out, "losable\t%d\n", losable());
     return DONE;
@@ -58,7 +57,7 @@ static int fail(FILE *out, int count, char **words) {
 static int full(FILE *out, int count, char **words) {
     long long quota;
     if (count != 2 || !number(words[1], INT64_MAX, &quota))
-        return wrong(out, "full BYTES (0: not even what is there can be written again)");
+        return wrong(out, "full BYTES (of all files, above which no block is free)");
     faults.full = true;
     faults.quota = quota;
     return DONE;
@@ -66,10 +65,11 @@ static int full(FILE *out, int count, char **words) {
 
 static int crash(FILE *out, int count, char **words) {
     long long seed = 0;
-    bool torn = count == 3 && strcmp(words[1], "torn") == 0 && number(words[2], INT64_MAX, &seed);
-    if (count != 1 && !torn)
-        return wrong(out, "lose [torn SEED]");
-    return lose(out, torn, seed);
+    const char *shape = count == 3 && number(words[2], INT64_MAX, &seed) ? words[1] : "";
+    survivors *choose = strcmp(shape, "torn") == 0 ? keep_torn_write : strcmp(shape, "reorder") == 0 ? keep_some_pages : NULL;
+    if (count != 1 && choose == NULL)
+        return wrong(out, "lose [torn|reorder SEED]");
+    return lose(out, choose, seed);
 }
 
 static int stall(FILE *out, int count, char **words) {
@@ -148,7 +148,7 @@ static int perform(FILE *out, int count, char **words) {
     if (strcmp(command, "release") == 0)
         return release(out, count, words);
     if (count != 1)
-        return wrong(out, "stats|sync|lie|strict|journal|clear|points|sprung|set-up");
+        return wrong(out, "stats|sync|lie|strict|journal|clear|points|calls|sprung|set-up");
     if (strcmp(command, "stats") == 0)
         return stats(out);
     if (strcmp(command, "sync") == 0) {
@@ -161,6 +161,8 @@ static int perform(FILE *out, int count, char **words) {
         record_end("complete");
     else if (strcmp(command, "points") == 0)
         points_print(out);
+    else if (strcmp(command, "calls") == 0)
+        calls_print(out);
     else if (strcmp(command, "sprung") == 0)
         trap_report(out);
     else if (strcmp(command, "set-up") == 0)

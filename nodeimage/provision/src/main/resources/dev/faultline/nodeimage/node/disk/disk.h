@@ -2,9 +2,7 @@
  *
  * There are two states. The volatile one is a plain directory tree, STORE/volatile, which programs see through the mount. The
  * durable one is what a crash would leave: for each file the bytes of its last fsync (STORE/durable/ID), for each directory the
- * names of its last fsync. As on ext4 and XFS, a sync of anything also commits the journal, which holds all earlier changes to names
- * and extended attributes, and the sizes that truncate and fallocate have set. The mode "strict" keeps only what POSIX promises: a name
- * needs a sync of its directory, and a size a sync of its file. Mode, owner and symbolic links' targets are durable at once. */
+ * names of its last fsync. "What survives a power failure" in docs/faults/catalog.md states the model, which is that of ext4. */
 #ifndef FAULTLINE_DISK_H
 #define FAULTLINE_DISK_H
 
@@ -25,6 +23,8 @@
 enum { DONE = 0, USAGE = 2, TIMED_OUT = 3, UNREACHABLE = 4, IMPOSSIBLE = 5 };
 
 #define SECTOR 512
+#define BLOCK 4096 /* also the size of a page */
+#define NO_END INT64_MAX
 #define WRITES_KEPT 64 /* of a file, for tearing one of them */
 #define PATH_SIZE 256 /* of the name of a crash point */
 #define TRAPS_MAX 16
@@ -37,6 +37,7 @@ struct range {
 struct entry {
     char *name;
     struct inode *inode;
+    uint64_t number; /* an entry that was synced later has a higher one */
     struct entry *next;
 };
 
@@ -54,6 +55,7 @@ struct pending {
 
 struct inode {
     ino_t ino; /* in the volatile tree; 0 once it is gone from there */
+    ino_t number; /* what programs see as the inode number */
     unsigned long id;
     mode_t mode;
     uid_t uid;
@@ -62,6 +64,14 @@ struct inode {
     int opens, names; /* handles; durable names */
     off_t durable_size;
     struct range *dirty; /* bytes that differ, perhaps, from the durable ones: sorted, disjoint */
+    struct range *zeroed; /* those of them that fallocate has zeroed, which the journal records */
+    struct range *failed; /* those of them that a failed sync was to write */
+    struct range *dropped; /* bytes that can be read, but that no sync will write */
+    struct range *kept; /* during a power failure: the unsynced bytes that survive it */
+    struct range *blocks; /* the space that is written or reserved */
+    struct range *reserved, *durably_reserved; /* by fallocate */
+    struct range *stored; /* the blocks that a write can change without the journal */
+    uint64_t sync_transaction, datasync_transaction; /* what fsync and fdatasync must commit, as in ext4's fsync.c */
     struct unsynced_write writes[WRITES_KEPT];
     int write_count;
     struct pending pending;
@@ -71,6 +81,8 @@ struct inode {
     struct entry *entries; /* of a directory: the durable names */
     char *target; /* of a symbolic link */
     char *placed; /* while the tree is made anew: where it is already */
+    uint64_t newest_name; /* of a directory, at that time too: the number of the entry that gets it */
+    bool visiting;
     struct inode *chain;
 };
 
@@ -110,9 +122,29 @@ static inline off_t smaller(off_t a, off_t b) {
     return a < b ? a : b;
 }
 
+static inline off_t larger(off_t a, off_t b) {
+    return a > b ? a : b;
+}
+
+static inline off_t block_start(off_t at) {
+    return at / BLOCK * BLOCK;
+}
+
+static inline off_t block_end(off_t at) {
+    return block_start(smaller(at, NO_END - BLOCK) + BLOCK - 1);
+}
+
+/* ranges.c */
+void ranges_add(struct range **set, off_t from, off_t to);
+void ranges_remove(struct range **set, off_t from, off_t to);
+void ranges_move(struct range **set, struct range **into, off_t from, off_t to);
+void ranges_assign(struct range **set, const struct range *source);
+off_t ranges_gap(const struct range *set, off_t from); /* the first offset from here on that is not in the set */
+
 /* state.c: callers hold the lock. */
 struct inode *inode_of(const struct stat *st);
 struct inode *inode_at(const char *path); /* NULL when there is none */
+ino_t inode_number(ino_t volatile_number);
 struct inode *root_inode(void);
 void for_each_inode(void (*see)(struct inode *, void *), void *with);
 int walk(visitor *visit, void *with);
@@ -122,31 +154,37 @@ void inode_gone(struct inode *inode);
 struct inode *inode_hold(const struct stat *st); /* also of a file without a name; inode_release must follow */
 void inode_release(struct inode *inode);
 void inode_forget_all(void);
+void status_changed(struct inode *inode); /* an fsync of the file will commit the journal */
+void layout_changed(struct inode *inode); /* so will an fdatasync */
 void wrote(struct inode *inode, off_t from, off_t to);
+void free_blocks(struct inode *inode, off_t from, off_t to);
 void resized(struct inode *inode, off_t from, off_t to);
 off_t cut_bytes(const struct inode *inode);
-void mark_cut_bytes(struct inode *inode);
 int sync_file(struct inode *inode, int fd);
 int sync_range(struct inode *inode, int fd, off_t from, off_t to);
 int sync_directory(struct inode *inode, int fd);
 int commit_journal(void);
+int commit_for(const struct inode *inode, bool data_only);
 int sync_everything(void);
 int durable_open(struct inode *inode, int flags);
 void durable_entry(struct inode *dir, const char *name, struct inode *inode);
 off_t bytes_dirty(void);
-bool crosses_sector(const struct unsynced_write *write);
-struct inode *tearable(struct unsynced_write *write);
-int commit_before_tear(void);
-int keep_appended(struct inode *inode, int fd, off_t end);
+int keep(struct inode *inode, int fd, off_t from, off_t to);
 off_t bytes_used(void);
 const char *below(const char *path);
 char *printable(char *text);
 void *allocated(void *memory);
 uint64_t draw(uint64_t *seed);
 
+/* survivors.c */
+typedef int survivors(FILE *out, uint64_t seed);
+survivors keep_torn_write, keep_some_pages;
+bool tearable(void); /* whether a file with a durable name has an unsynced write across a sector boundary */
+
 /* loss.c */
+off_t differing(int now, int then, off_t from, off_t to, off_t enough);
 bool losable(void); /* whether a power failure now would change a byte of a file */
-int lose(FILE *out, bool torn, uint64_t seed);
+int lose(FILE *out, survivors *choose, uint64_t seed); /* without CHOOSE, nothing unsynced survives */
 
 /* points.c */
 struct wanted_trap {
@@ -157,6 +195,8 @@ struct wanted_trap {
 
 extern bool setting_up; /* the harness is filling the disk, so calls are no points */
 int point(const char *call, const char *path); /* before a call changes anything: 0, or the error that it must return */
+int point_of_write(const char *call, const char *path, size_t size, off_t at);
+void calls_print(FILE *out); /* the last few, up to a trapped one */
 void points_print(FILE *out); /* and resets the counts */
 void traps_set(long long patience_ms, int count, const struct wanted_trap *wanted); /* those that stay keep their counts */
 void trap_report(FILE *out); /* once for each trap that springs */

@@ -31,7 +31,7 @@ static off_t next_data(int fd, off_t from, off_t end) {
 }
 
 /* Counts the bytes that differ, until it has enough. It skips holes, because a preallocated log can be large. */
-static off_t differing(int now, int then, off_t from, off_t to, off_t enough) {
+off_t differing(int now, int then, off_t from, off_t to, off_t enough) {
     char a[1 << 14], b[sizeof a];
     off_t count = 0;
     while (count < enough && (from = smaller(next_data(now, from, to), next_data(then, from, to))) < to) {
@@ -74,50 +74,62 @@ static const struct entry *named(const struct inode *dir, const char *name) {
     return entry;
 }
 
-static void tell_bytes(FILE *out, const char *path, int fd, struct inode *inode, off_t size) {
-    off_t bytes = 0, differ = 0;
-    mark_cut_bytes(inode);
-    int durable = durable_open(inode, O_RDONLY);
-    for (struct range *range = inode->dirty; range != NULL; range = range->next) {
+/* Prints the number of bytes and of ranges, and the first offset. */
+static void print_ranges(FILE *out, const struct range *set) {
+    intmax_t bytes = 0, count = 0;
+    for (const struct range *range = set; range != NULL; range = range->next, count++)
         bytes += range->to - range->from;
-        differ += differing(fd, durable, range->from, range->to, INT64_MAX);
-    }
-    if (durable >= 0)
-        close(durable);
-    if (bytes > 0 || size != inode->durable_size)
-        fprintf(out, "bytes\t%s\t%jd\t%jd\t%jd\t%jd\n", path, (intmax_t)bytes, (intmax_t)differ, (intmax_t)size,
-                (intmax_t)inode->durable_size);
+    fprintf(out, "\t%jd\t%jd\t%jd", bytes, count, (intmax_t)(set != NULL ? set->from : 0));
 }
 
-/* A line for each file whose bytes and each name that a crash changes. */
-static void tell(FILE *out, int fd, struct inode *dir, const char *path) {
-    int again = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *list = again < 0 ? NULL : fdopendir(again);
-    if (list == NULL)
+/* The columns are the path, the bytes that change, the dropped ranges, the kept ones, and the sizes before and after. */
+static void print_bytes(FILE *out, const struct found *found) {
+    struct inode *inode = found->inode;
+    ranges_add(&inode->dirty, inode->durable_size - cut_bytes(inode), inode->durable_size);
+    ranges_move(&inode->dropped, &inode->dirty, 0, NO_END);
+    if (inode->dirty == NULL && inode->kept == NULL && found->size == inode->durable_size)
         return;
-    for (struct dirent *at; (at = readdir(list)) != NULL;) {
-        struct stat st;
-        if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0
-            || fstatat(fd, at->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0)
-            continue;
-        char child[4096];
-        snprintf(child, sizeof child, "%.2000s/%s", path, at->d_name);
-        struct inode *inode = inode_of(&st);
-        const struct entry *durable = named(dir, at->d_name);
-        if (durable == NULL || durable->inode != inode)
-            fprintf(out, "name\t%s\t%s\n", child, durable == NULL ? "lost" : "another");
-        int open = S_ISREG(st.st_mode) || S_ISDIR(st.st_mode) ? openat(fd, at->d_name, O_RDONLY | O_CLOEXEC) : -1;
-        if (open >= 0 && S_ISREG(st.st_mode))
-            tell_bytes(out, child, open, inode, st.st_size);
-        if (open >= 0 && S_ISDIR(st.st_mode))
-            tell(out, open, inode, child);
-        if (open >= 0)
-            close(open);
+    off_t differ = 0;
+    int fd = found_open(found), durable = durable_open(inode, O_RDONLY);
+    for (struct range *range = inode->dirty; range != NULL; range = range->next)
+        differ += differing(fd, durable, range->from, range->to, NO_END);
+    close(fd);
+    close(durable);
+    fprintf(out, "bytes\t%s\t%jd", found->path, (intmax_t)differ);
+    print_ranges(out, inode->dirty);
+    print_ranges(out, inode->kept);
+    fprintf(out, "\t%jd\t%jd\n", (intmax_t)found->size, (intmax_t)inode->durable_size);
+}
+
+/* Prints a line for each file with unsynced bytes, and for each name that the power failure changes. */
+static int print_loss(const struct found *found, void *out) {
+    const struct entry *durable = found->parent != NULL ? named(found->parent, found->name) : NULL;
+    if (found->parent != NULL && (durable == NULL || durable->inode != found->inode))
+        fprintf(out, "name\t%s\t%s\n", found->path, durable == NULL ? "creation" : "replacement");
+    if (S_ISREG(found->inode->mode))
+        print_bytes(out, found);
+    for (struct entry *entry = found->inode->entries; entry != NULL; entry = entry->next) {
+        char child[2 * NAME_MAX + 2];
+        snprintf(child, sizeof child, "%s/%s", found->name, entry->name);
+        if (faccessat(found->dir, child, F_OK, AT_SYMLINK_NOFOLLOW) != 0)
+            fprintf(out, "name\t%s%s\tremoval\n", found->path, printable(strchr(child, '/')));
     }
-    closedir(list);
-    for (struct entry *entry = dir->entries; entry != NULL; entry = entry->next)
-        if (faccessat(fd, entry->name, F_OK, AT_SYMLINK_NOFOLLOW) != 0)
-            fprintf(out, "name\t%s/%s\tback\n", path, entry->name);
+    return 0;
+}
+
+/* In the strict mode, both parents of a moved directory may have a durable name for it. The name that was synced last wins, unless it
+ * would put the directory below itself. */
+static void find_newest_names(struct inode *dir) {
+    dir->visiting = true;
+    for (struct entry *entry = dir->entries; entry != NULL; entry = entry->next) {
+        struct inode *child = entry->inode;
+        if (!S_ISDIR(child->mode) || child->visiting)
+            continue;
+        if (child->newest_name == 0)
+            find_newest_names(child);
+        child->newest_name = larger(child->newest_name, entry->number);
+    }
+    dir->visiting = false;
 }
 
 static void clear(int fd) {
@@ -166,10 +178,8 @@ static int restore_entry(struct entry *entry, int fd, const char *path) {
     struct inode *inode = entry->inode;
     struct stat st;
     int failed = 0;
-    if (S_ISREG(inode->mode) && inode->placed != NULL)
+    if (!S_ISDIR(inode->mode) && inode->placed != NULL)
         return linkat(volatile_dir, inode->placed, fd, entry->name, 0) != 0 ? -errno : 0;
-    if (inode->ino != 0)
-        return 0; /* a directory that was moved, seen by both its names: it is where it was met first */
     int made = -1;
     if (S_ISDIR(inode->mode)) {
         failed = mkdirat(fd, entry->name, 0700) != 0 ? -errno : 0;
@@ -203,8 +213,17 @@ static int restore_entry(struct entry *entry, int fd, const char *path) {
 
 static int restore(struct inode *dir, int fd, const char *path) {
     int failed = restore_attributes(dir, fd);
-    for (struct entry *entry = dir->entries; entry != NULL && !failed; entry = entry->next)
-        failed = restore_entry(entry, fd, path);
+    for (struct entry **link = &dir->entries, *entry; (entry = *link) != NULL && !failed;) {
+        if (S_ISDIR(entry->inode->mode) && entry->number != entry->inode->newest_name) {
+            *link = entry->next;
+            entry->inode->names--;
+            free(entry->name);
+            free(entry);
+        } else {
+            failed = restore_entry(entry, fd, path);
+            link = &entry->next;
+        }
+    }
     return failed;
 }
 
@@ -212,81 +231,10 @@ static void unplace(struct inode *inode, void *none) {
     (void)none;
     free(inode->placed);
     inode->placed = NULL;
+    inode->newest_name = 0;
 }
 
-/* Opens the file wherever it is in the volatile tree, and tells where. */
-static int find(int fd, const struct inode *inode, char *path, size_t size) {
-    int again = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *list = again < 0 ? NULL : fdopendir(again);
-    int found = -1;
-    size_t length = strlen(path);
-    if (list == NULL)
-        return -1;
-    for (struct dirent *at; found < 0 && (at = readdir(list)) != NULL;) {
-        struct stat st;
-        if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0
-            || fstatat(fd, at->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0
-            || !(S_ISREG(st.st_mode) ? st.st_ino == inode->ino : S_ISDIR(st.st_mode)))
-            continue;
-        snprintf(path + length, size - length, "/%s", at->d_name);
-        int child = openat(fd, at->d_name, O_RDONLY | O_CLOEXEC);
-        if (S_ISREG(st.st_mode)) {
-            found = child;
-        } else if (child >= 0) {
-            found = find(child, inode, path, size);
-            close(child);
-        }
-        if (found < 0)
-            path[length] = 0;
-    }
-    closedir(list);
-    return found;
-}
-
-/* ext4 stores a larger size only after the data below it, so the appends before a torn append survive. */
-static int keep_appends_before_tear(void) {
-    struct unsynced_write write;
-    struct inode *inode = tearable(&write);
-    if (inode == NULL || write.from <= inode->durable_size)
-        return 0;
-    char path[4096] = "";
-    int fd = find(volatile_dir, inode, path, sizeof path);
-    if (fd < 0)
-        return -EIO;
-    int failed = keep_appended(inode, fd, write.from);
-    close(fd);
-    return failed;
-}
-
-/* Of the last unsynced write some whole sectors, but not all, are on the disk. */
-static int tear(FILE *out, uint64_t seed) {
-    struct unsynced_write write;
-    struct inode *inode = tearable(&write);
-    if (inode == NULL)
-        return 0;
-    off_t first = (write.from / SECTOR + 1) * SECTOR;
-    off_t bounds = (write.to - 1 - first) / SECTOR + 1;
-    off_t length = first + (off_t)(draw(&seed) % bounds) * SECTOR - write.from;
-    char path[4096] = "";
-    int fd = find(volatile_dir, inode, path, sizeof path);
-    int durable = durable_open(inode, O_RDWR | O_CREAT);
-    char *bytes = malloc(length);
-    bool done = fd >= 0 && durable >= 0 && bytes != NULL && pread(fd, bytes, length, write.from) == length
-                && pwrite(durable, bytes, length, write.from) == length;
-    if (done && write.from + length > inode->durable_size)
-        inode->durable_size = write.from + length;
-    if (done)
-        fprintf(out, "torn\t%s\t%jd\t%jd\t%jd\n", path, (intmax_t)write.from, (intmax_t)(write.to - write.from),
-                (intmax_t)length);
-    free(bytes);
-    if (durable >= 0)
-        close(durable);
-    if (fd >= 0)
-        close(fd);
-    return done ? 0 : -EIO;
-}
-
-int lose(FILE *out, bool torn, uint64_t seed) {
+int lose(FILE *out, survivors *choose, uint64_t seed) {
     faults.crash = true;
     trap_release(EIO, EIO);
     if (!nothing_open()) {
@@ -295,12 +243,10 @@ int lose(FILE *out, bool torn, uint64_t seed) {
         return IMPOSSIBLE;
     }
     struct inode *root = root_inode();
-    int failed = torn ? commit_before_tear() : 0;
-    if (torn && !failed)
-        failed = keep_appends_before_tear();
-    tell(out, volatile_dir, root, "");
-    if (torn && !failed)
-        failed = tear(out, seed);
+    int failed = choose != NULL ? choose(out, seed) : 0;
+    if (!failed)
+        failed = walk(print_loss, out);
+    find_newest_names(root);
     inode_forget_all();
     clear(volatile_dir);
     struct stat st;

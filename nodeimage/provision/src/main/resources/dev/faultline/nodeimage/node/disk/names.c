@@ -75,7 +75,7 @@ static void op_mknod(fuse_req_t request, fuse_ino_t parent, const char *name, mo
     int failed = S_ISREG(mode) ? point("create", child_path(path, parent, name)) : 0;
     child_path(path, parent, name);
     if (!failed)
-        failed = no_room(1) ? -ENOSPC : answer(mknodat(volatile_dir, below(path), mode, device));
+        failed = answer(mknodat(volatile_dir, below(path), mode, device));
     reply_created(request, path, failed ? failed : given_to_writer(request, path, -1, mode));
 }
 
@@ -92,7 +92,7 @@ static void op_symlink(fuse_req_t request, const char *target, fuse_ino_t parent
     char path[LONG_PATH];
     pthread_mutex_lock(&lock);
     child_path(path, parent, name);
-    int failed = no_room(1) ? -ENOSPC : answer(symlinkat(target, volatile_dir, below(path)));
+    int failed = answer(symlinkat(target, volatile_dir, below(path)));
     reply_created(request, path, failed ? failed : given_to_writer(request, path, -1, 0));
 }
 
@@ -107,6 +107,7 @@ static void op_link(fuse_req_t request, fuse_ino_t id, fuse_ino_t parent, const 
     struct inode *inode = failed ? NULL : inode_at(path);
     if (inode != NULL) {
         inode->gone = false; /* This may be the first name of a file from O_TMPFILE. */
+        status_changed(inode);
         journal_dirty = true;
     }
     reply_created(request, path, failed);
@@ -114,6 +115,7 @@ static void op_link(fuse_req_t request, fuse_ino_t id, fuse_ino_t parent, const 
 
 /* ST describes the file as it was before it lost the name. */
 static void name_lost(const struct stat *st) {
+    status_changed(inode_of(st));
     if (S_ISDIR(st->st_mode) || st->st_nlink == 1)
         inode_gone(inode_of(st));
 }
@@ -167,6 +169,8 @@ static int rename_now(const char *from, const char *to, unsigned flags) {
     if (renameat2(volatile_dir, below(from), volatile_dir, below(to), flags) != 0)
         return -errno;
     journal_dirty = true;
+    status_changed(inode_at(from));
+    status_changed(inode_at(to));
     nodes_renamed(from, to, flags & RENAME_EXCHANGE);
     handles_renamed(from, to, flags & RENAME_EXCHANGE);
     if (replaces)

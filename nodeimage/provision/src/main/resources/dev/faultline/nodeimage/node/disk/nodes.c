@@ -62,6 +62,7 @@ void node_found(const char *path, int pin, struct fuse_entry_param *entry) {
     set_path(node, path);
     set_pin(node, pin);
     node->lookups++;
+    node->number = entry->attr.st_ino = inode_of(&entry->attr)->number;
     entry->ino = (uintptr_t)node;
 }
 
@@ -118,6 +119,8 @@ void nodes_renumber(void) {
             struct stat st;
             before[i] = node->chain;
             bool there = node->ino != 0 && node_stat(node, &st) == 0 && (st.st_mode & S_IFMT) == node->type && known(&st) == NULL;
+            if (there && st.st_nlink > 0)
+                node->number = inode_number(st.st_ino);
             chain(node, there ? st.st_ino : 0);
         }
 }

@@ -8,7 +8,7 @@
 struct handle {
     int fd;
     struct inode *inode; /* NULL for a directory */
-    bool writable, rewrites;
+    bool writable, rewrites, sync_failed;
     char path[PATH_SIZE]; /* for crash points: of several hard links, the one that was opened */
     struct handle *next;
 };
@@ -55,9 +55,9 @@ static bool eio(bool concerned) {
     return true;
 }
 
-/* With the lock held: whether there is room for so many more bytes; without any quota to spare, not even for old ones. */
+/* With the lock held: whether a call that needs new blocks for so many bytes must fail. */
 bool no_room(off_t more) {
-    if (!faults.full || (faults.quota > 0 && (more <= 0 || bytes_used() + more <= faults.quota)))
+    if (!faults.full || (faults.quota > 0 && bytes_used() + more <= faults.quota))
         return false;
     counters.enospc++;
     return true;
@@ -68,8 +68,6 @@ static int cut(int fd, off_t size) {
     struct stat st;
     if (fstat(fd, &st) != 0)
         return -errno;
-    if (size > st.st_size && no_room(size - st.st_size))
-        return -ENOSPC;
     if (ftruncate(fd, size) != 0)
         return -errno;
     struct inode *inode = inode_hold(&st);
@@ -120,8 +118,6 @@ static void op_create(fuse_req_t request, fuse_ino_t parent, const char *name, m
     pthread_mutex_lock(&lock);
     int failed = point("create", child_path(path, parent, name));
     child_path(path, parent, name);
-    if (!failed && no_room(1))
-        failed = -ENOSPC;
     if (!failed)
         failed = answer(fd = openat(volatile_dir, unnamed ? node_place(node_of(parent)) : below(path), flags, mode));
     if (!failed)
@@ -133,8 +129,8 @@ static void op_create(fuse_req_t request, fuse_ino_t parent, const char *name, m
     if (!failed && unnamed)
         failed = answer(pin = dup(fd));
     if (!failed) {
-        node_found(path, pin, &entry);
         handle_opened(fd, inode_hold(&entry.attr), path, fi);
+        node_found(path, pin, &entry);
     } else if (fd >= 0) {
         close(fd);
     }
@@ -196,13 +192,15 @@ static void op_read(fuse_req_t request, fuse_ino_t id, size_t size, off_t at, st
 
 /* With the lock held. */
 static int write_now(const char *bytes, size_t size, off_t at, struct fuse_file_info *fi) {
-    struct stat st;
     if (eio(faults.eio_writes))
         return -EIO;
-    if (fstat(handle(fi)->fd, &st) != 0)
-        return -errno;
-    if (no_room(at + (off_t)size - st.st_size))
-        return -ENOSPC;
+    /* ext4 refuses a store to mapped memory with SIGBUS. This disk sees only the writeback, and refusing that would lose data silently. */
+    size_t room = ranges_gap(handle(fi)->inode->blocks, at) - at;
+    if (room < size && !fi->writepage && no_room(size - room)) {
+        if (room == 0)
+            return -ENOSPC;
+        size = room;
+    }
     ssize_t put = pwrite(handle(fi)->fd, bytes, size, at);
     if (put < 0)
         return -errno;
@@ -215,8 +213,7 @@ static int write_now(const char *bytes, size_t size, off_t at, struct fuse_file_
 
 /* A sync waits only if there is something to lose or to tear. Otherwise its caller would never get to its next write. */
 static bool stalled(bool has_loss) {
-    struct unsynced_write write;
-    return (faults.stall && has_loss) || (faults.stall_torn && tearable(&write) != NULL);
+    return (faults.stall && has_loss) || (faults.stall_torn && tearable());
 }
 
 /* With the lock held. Waits while syncs are stalled. Returns 0 if the sync is to be done, 1 if it is to be ignored, or an error. */
@@ -243,7 +240,7 @@ static void op_write(fuse_req_t request, fuse_ino_t id, const char *bytes, size_
     bool first = fstat(handle(fi)->fd, &st) == 0 && st.st_size == 0;
     pthread_mutex_lock(&lock);
     /* The kernel writes back a mapped file even after a kill, so no trap may refuse that. */
-    int result = fi->writepage ? 0 : point(first ? "first-write" : "write", handle(fi)->path);
+    int result = fi->writepage ? 0 : point_of_write(first ? "first-write" : "write", handle(fi)->path, size, at);
     if (result == 0) {
         hold_up(faults.write_ms);
         result = write_now(bytes, size, at, fi);
@@ -254,7 +251,7 @@ static void op_write(fuse_req_t request, fuse_ino_t id, const char *bytes, size_
         if (failed == 0)
             failed = sync_range(handle(fi)->inode, handle(fi)->fd, at, at + result);
         if (failed == 0)
-            failed = commit_journal();
+            failed = commit_for(handle(fi)->inode, (fi->flags & O_SYNC) != O_SYNC);
         result = failed < 0 ? failed : result;
     }
     pthread_mutex_unlock(&lock);
@@ -264,11 +261,15 @@ static void op_write(fuse_req_t request, fuse_ino_t id, const char *bytes, size_
         fuse_reply_write(request, result);
 }
 
-/* With the lock held. */
+/* With the lock held. Linux marks pages clean although their sync has failed, so a retry succeeds without writing them. They may have
+ * reached the disk all the same, and this disk assumes that they did for a program that opens the file again. */
 static int sync_now(struct handle *file) {
     struct stat st;
     if (file->inode != NULL) {
         counters.syncs++;
+        for (struct range *range = file->inode->failed; range != NULL && file->sync_failed; range = range->next)
+            ranges_move(&file->inode->dirty, &file->inode->dropped, range->from, range->to);
+        file->sync_failed = false;
         return sync_file(file->inode, file->fd);
     }
     counters.dir_syncs++;
@@ -277,7 +278,7 @@ static int sync_now(struct handle *file) {
 
 static void op_fsync(fuse_req_t request, fuse_ino_t id, int data_only, struct fuse_file_info *fi) {
     (void)id;
-    (void)data_only;
+    struct inode *inode = handle(fi)->inode;
     pthread_mutex_lock(&lock);
     int failed = point("sync", handle(fi)->path);
     record_sync(handle(fi)->path);
@@ -286,9 +287,34 @@ static void op_fsync(fuse_req_t request, fuse_ino_t id, int data_only, struct fu
     if (failed == 0)
         failed = sync_now(handle(fi));
     if (failed == 0)
-        failed = commit_journal();
+        failed = inode != NULL ? commit_for(inode, data_only) : commit_journal();
+    if (failed < 0 && inode != NULL) {
+        handle(fi)->sync_failed = true;
+        ranges_assign(&inode->failed, inode->dirty);
+    }
     pthread_mutex_unlock(&lock);
     fuse_reply_err(request, failed == 1 ? 0 : -failed);
+}
+
+/* With the lock held. SIZE is that before the call. */
+static void fallocated(struct inode *inode, int mode, off_t from, off_t to, off_t size) {
+    bool punched = mode & FALLOC_FL_PUNCH_HOLE;
+    if (punched && from >= size)
+        return;
+    layout_changed(inode);
+    journal_dirty = true;
+    if (punched || (mode & FALLOC_FL_ZERO_RANGE)) {
+        wrote(inode, from, smaller(to, size));
+        ranges_add(&inode->zeroed, from, smaller(to, size));
+    }
+    if (punched) {
+        free_blocks(inode, block_end(from), smaller(block_start(to), block_end(size)));
+    } else {
+        ranges_add(&inode->blocks, block_start(from), block_end(to));
+        ranges_add(&inode->reserved, block_start(from), block_end(to));
+    }
+    if (!(mode & FALLOC_FL_KEEP_SIZE) && to > size)
+        resized(inode, size, to);
 }
 
 static void op_fallocate(fuse_req_t request, fuse_ino_t id, int mode, off_t at, off_t length, struct fuse_file_info *fi) {
@@ -298,7 +324,7 @@ static void op_fallocate(fuse_req_t request, fuse_ino_t id, int mode, off_t at, 
     int failed = point("resize", handle(fi)->path);
     if (!failed)
         failed = answer(fstat(handle(fi)->fd, &st));
-    if (!failed && !(mode & FALLOC_FL_PUNCH_HOLE) && no_room(at + length - st.st_size))
+    if (!failed && !(mode & FALLOC_FL_PUNCH_HOLE) && ranges_gap(handle(fi)->inode->blocks, at) < at + length && no_room(length))
         failed = -ENOSPC;
     if (!failed && (mode & ~(FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)))
         failed = -EOPNOTSUPP;
@@ -306,10 +332,8 @@ static void op_fallocate(fuse_req_t request, fuse_ino_t id, int mode, off_t at, 
         failed = answer(fallocate(handle(fi)->fd, mode, at, length));
     if (!failed && (mode & (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)))
         record_write(handle(fi)->inode, handle(fi)->fd, at, smaller(at + length, st.st_size), false);
-    if (!failed && (mode & (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)))
-        wrote(handle(fi)->inode, at, smaller(at + length, st.st_size));
-    if (!failed && !(mode & FALLOC_FL_KEEP_SIZE) && at + length > st.st_size)
-        resized(handle(fi)->inode, st.st_size, at + length);
+    if (!failed)
+        fallocated(handle(fi)->inode, mode, at, at + length, st.st_size);
     pthread_mutex_unlock(&lock);
     fuse_reply_err(request, -failed);
 }
@@ -337,12 +361,14 @@ static void op_readdir(fuse_req_t request, fuse_ino_t id, size_t size, off_t at,
     _Alignas(struct dirent64) char entries[3072], reply[4096];
     size_t used = 0;
     ssize_t got = lseek(handle(fi)->fd, at, SEEK_SET) < 0 ? -1 : getdents64(handle(fi)->fd, entries, sizeof entries);
+    pthread_mutex_lock(&lock);
     for (ssize_t next = 0; next < got;) {
         struct dirent64 *entry = (struct dirent64 *)(entries + next);
-        struct stat st = {.st_ino = entry->d_ino, .st_mode = DTTOIF(entry->d_type)};
+        struct stat st = {.st_ino = inode_number(entry->d_ino), .st_mode = DTTOIF(entry->d_type)};
         used += fuse_add_direntry(request, reply + used, sizeof reply - used, entry->d_name, &st, entry->d_off);
         next += entry->d_reclen;
     }
+    pthread_mutex_unlock(&lock);
     if (got < 0)
         fuse_reply_err(request, errno);
     else

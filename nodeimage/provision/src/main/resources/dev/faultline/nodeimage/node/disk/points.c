@@ -7,7 +7,10 @@
 #include <fnmatch.h>
 #include <time.h>
 
-enum { POINTS_MAX = 512, CALL_SIZE = 16 };
+enum { POINTS_MAX = 512, CALL_SIZE = 16, CALLS_KEPT = 8 };
+
+static char last_calls[CALLS_KEPT][2 * PATH_SIZE];
+static uint64_t call_count;
 
 static struct {
     const char *call;
@@ -118,15 +121,17 @@ static void spring(struct held *held, const char *call, const char *file) {
     }
 }
 
-int point(const char *call, const char *path) {
+static int reach_point(const char *call, const char *path, const char *description) {
     char file[PATH_SIZE];
     struct held held = {0};
     fold(file, below(path));
     if (setting_up || strncmp(file, ".faultline", strlen(".faultline")) == 0)
         return 0;
     count(call, file);
-    if (sprung.trapped == NULL)
+    if (sprung.trapped == NULL) {
+        snprintf(last_calls[call_count++ % CALLS_KEPT], sizeof last_calls[0], "%s %s", description, below(path));
         spring(&held, call, file);
+    }
     held.released = sprung.trapped == NULL;
     if (!held.released) {
         held.next = sprung.all;
@@ -140,6 +145,21 @@ int point(const char *call, const char *path) {
             trap_release(0, 0);
     }
     return -held.error;
+}
+
+int point(const char *call, const char *path) {
+    return reach_point(call, path, strcmp(call, "rename") == 0 ? "rename to" : call);
+}
+
+int point_of_write(const char *call, const char *path, size_t size, off_t at) {
+    char description[80];
+    snprintf(description, sizeof description, "write %zu byte%s at %jd of", size, size == 1 ? "" : "s", (intmax_t)at);
+    return reach_point(call, path, description);
+}
+
+void calls_print(FILE *out) {
+    for (uint64_t i = call_count - smaller(call_count, CALLS_KEPT); i < call_count; i++)
+        fprintf(out, "%s\n", printable(last_calls[i % CALLS_KEPT]));
 }
 
 void points_print(FILE *out) {

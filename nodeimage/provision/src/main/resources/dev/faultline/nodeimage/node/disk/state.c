@@ -2,7 +2,7 @@
 #include "disk.h"
 
 #define BUCKETS 4096
-#define BLOCK 4096
+#define OWN_NUMBERS (1ULL << 48)
 
 int volatile_dir, durable_dir;
 pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
@@ -12,7 +12,9 @@ bool strict, journal_dirty;
 
 static struct inode *buckets[BUCKETS];
 static unsigned long last_id;
-static uint64_t last_write;
+static uint64_t last_write, last_entry;
+static uint64_t transaction = 1; /* the one that the journal has not committed yet */
+static bool rebuilt;
 
 const char *below(const char *path) {
     path += path[0] == '/';
@@ -33,7 +35,6 @@ uint64_t draw(uint64_t *seed) {
     return z ^ (z >> 31);
 }
 
-static void mark(struct inode *inode, off_t from, off_t to);
 static void forget_ranges(struct inode *inode);
 
 void *allocated(void *memory) {
@@ -44,21 +45,35 @@ void *allocated(void *memory) {
     return memory;
 }
 
+static struct inode *known(ino_t ino) {
+    struct inode *inode = buckets[ino % BUCKETS];
+    while (inode != NULL && inode->ino != ino)
+        inode = inode->chain;
+    return inode;
+}
+
+ino_t inode_number(ino_t ino) {
+    const struct inode *inode = known(ino);
+    return inode != NULL ? inode->number : ino;
+}
+
 struct inode *inode_of(const struct stat *st) {
-    struct inode **bucket = &buckets[st->st_ino % BUCKETS];
-    for (struct inode *inode = *bucket; inode != NULL; inode = inode->chain)
-        if (inode->ino == st->st_ino)
-            return inode;
-    struct inode *inode = allocated(calloc(1, sizeof *inode));
+    struct inode **bucket = &buckets[st->st_ino % BUCKETS], *inode = known(st->st_ino);
+    if (inode != NULL)
+        return inode;
+    inode = allocated(calloc(1, sizeof *inode));
     inode->ino = st->st_ino;
     inode->id = ++last_id;
+    /* The volatile tree may reuse the number of a file that has survived a power failure, or that a strict one can bring back. */
+    inode->number = rebuilt || strict ? OWN_NUMBERS + inode->id : st->st_ino;
+    layout_changed(inode);
     inode->mode = st->st_mode;
     inode->uid = st->st_uid;
     inode->gid = st->st_gid;
     inode->chain = *bucket;
     *bucket = inode;
     if (S_ISREG(st->st_mode) && st->st_size > 0)
-        mark(inode, 0, st->st_size); /* there before the mount: nothing of it is known to be durable */
+        wrote(inode, 0, st->st_size); /* there before the mount: nothing of it is known to be durable */
     return inode;
 }
 
@@ -67,6 +82,11 @@ void inode_place(struct inode *inode, const struct stat *st) {
     inode->ino = st->st_ino;
     inode->gone = inode->emptied = false;
     forget_ranges(inode);
+    ranges_assign(&inode->dropped, NULL);
+    ranges_assign(&inode->reserved, inode->durably_reserved);
+    ranges_assign(&inode->blocks, inode->stored);
+    for (struct range *range = inode->reserved; range != NULL; range = range->next)
+        ranges_add(&inode->blocks, range->from, range->to);
     inode->chain = buckets[st->st_ino % BUCKETS];
     buckets[st->st_ino % BUCKETS] = inode;
 }
@@ -87,11 +107,10 @@ void for_each_inode(void (*see)(struct inode *, void *), void *with) {
 }
 
 static void forget_ranges(struct inode *inode) {
-    while (inode->dirty != NULL) {
-        struct range *range = inode->dirty;
-        inode->dirty = range->next;
-        free(range);
-    }
+    ranges_assign(&inode->dirty, NULL);
+    ranges_assign(&inode->zeroed, NULL);
+    ranges_assign(&inode->failed, NULL);
+    ranges_assign(&inode->kept, NULL);
     inode->write_count = 0;
     inode->pending = (struct pending){0};
 }
@@ -105,6 +124,11 @@ static void durable_name(char *name, size_t size, const struct inode *inode) {
 /* An inode without any name or handle is no more; its number may be another's next. */
 static void forget(struct inode *inode) {
     forget_ranges(inode);
+    ranges_assign(&inode->dropped, NULL);
+    ranges_assign(&inode->blocks, NULL);
+    ranges_assign(&inode->reserved, NULL);
+    ranges_assign(&inode->durably_reserved, NULL);
+    ranges_assign(&inode->stored, NULL);
     forget_entries(inode);
     forget_attributes(inode);
     char name[32];
@@ -163,6 +187,8 @@ void inode_release(struct inode *inode) {
 
 /* Before the volatile tree is made anew: numbers mean nothing any more, but what durable names lead to stays. */
 void inode_forget_all(void) {
+    rebuilt = true;
+    transaction++;
     for (int i = 0; i < BUCKETS; i++)
         while (buckets[i] != NULL) {
             struct inode *inode = buckets[i];
@@ -175,29 +201,24 @@ void inode_forget_all(void) {
         }
 }
 
-/* Adds a range and merges it with those that it meets. */
-static void mark(struct inode *inode, off_t from, off_t to) {
-    struct range **at = &inode->dirty;
-    while (*at != NULL && (*at)->to < from)
-        at = &(*at)->next;
-    while (*at != NULL && (*at)->from <= to) {
-        struct range *met = *at;
-        from = met->from < from ? met->from : from;
-        to = met->to > to ? met->to : to;
-        *at = met->next;
-        free(met);
-    }
-    struct range *range = allocated(malloc(sizeof *range));
-    range->from = from;
-    range->to = to;
-    range->next = *at;
-    *at = range;
+void status_changed(struct inode *inode) {
+    if (inode != NULL)
+        inode->sync_transaction = transaction;
+}
+
+void layout_changed(struct inode *inode) {
+    inode->sync_transaction = inode->datasync_transaction = transaction;
 }
 
 void wrote(struct inode *inode, off_t from, off_t to) {
     if (from >= to)
         return;
-    mark(inode, from, to);
+    status_changed(inode); /* the time of the last write */
+    ranges_add(&inode->dirty, from, to);
+    ranges_add(&inode->blocks, block_start(from), block_end(to));
+    /* The whole pages are dirty again. */
+    ranges_remove(&inode->failed, block_start(from), block_end(to));
+    ranges_move(&inode->dropped, &inode->dirty, block_start(from), block_end(to));
     /* FUSE splits a write at page boundaries. Tearing only its last part would leave a gap of zeros inside one write. */
     if (inode->write_count > 0 && from % 4096 == 0 && inode->writes[inode->write_count - 1].to == from)
         from = inode->writes[--inode->write_count].from;
@@ -206,25 +227,24 @@ void wrote(struct inode *inode, off_t from, off_t to) {
     inode->writes[inode->write_count++] = (struct unsynced_write){from, to, ++last_write};
 }
 
-static void unmark_from(struct inode *inode, off_t end) {
-    for (struct range **at = &inode->dirty, *range; (range = *at) != NULL;) {
-        range->to = smaller(range->to, end);
-        if (range->from < end) {
-            at = &range->next;
-        } else {
-            *at = range->next;
-            free(range);
-        }
-    }
+void free_blocks(struct inode *inode, off_t from, off_t to) {
+    ranges_remove(&inode->blocks, from, to);
+    ranges_remove(&inode->reserved, from, to);
 }
 
 /* A call other than a write has changed the size. */
 void resized(struct inode *inode, off_t from, off_t to) {
     struct pending *pending = &inode->pending;
+    status_changed(inode);
+    if (to <= from)
+        free_blocks(inode, block_end(to), NO_END);
     if (to == from)
         return;
+    layout_changed(inode);
     if (to < from) {
-        unmark_from(inode, to);
+        ranges_remove(&inode->dirty, to, NO_END);
+        ranges_remove(&inode->zeroed, to, NO_END);
+        ranges_remove(&inode->dropped, to, NO_END);
         inode->write_count = 0;
     }
     pending->shortest = smaller(to, pending->resized ? pending->shortest : inode->durable_size);
@@ -237,11 +257,6 @@ void resized(struct inode *inode, off_t from, off_t to) {
 /* The number of durable bytes that a loss would bring back. */
 off_t cut_bytes(const struct inode *inode) {
     return inode->pending.resized ? inode->durable_size - inode->pending.shortest : 0;
-}
-
-void mark_cut_bytes(struct inode *inode) {
-    if (cut_bytes(inode) > 0)
-        mark(inode, inode->pending.shortest, inode->durable_size);
 }
 
 int durable_open(struct inode *inode, int flags) {
@@ -270,20 +285,42 @@ static int sync_size(struct inode *inode, int durable) {
         return 0;
     if (ftruncate(durable, inode->pending.shortest) != 0 || ftruncate(durable, inode->pending.size) != 0)
         return -errno;
+    ranges_remove(&inode->stored, block_end(inode->pending.shortest), NO_END);
     inode->durable_size = inode->pending.size;
     inode->pending.resized = false;
     return 0;
 }
 
-/* Makes durable what was written between the file's durable size and `end`. */
-int keep_appended(struct inode *inode, int fd, off_t end) {
+/* Makes the unsynced bytes between two offsets durable, with the size that they need. INTO, if given, collects their ranges. */
+static int write_back(struct inode *inode, int fd, int durable, off_t from, off_t to, struct range **into) {
+    for (struct range *range = inode->dirty; range != NULL && range->from < to; range = range->next) {
+        off_t first = larger(from, range->from), end = smaller(to, range->to);
+        if (first >= end)
+            continue;
+        int failed = copy(fd, durable, first, end);
+        if (failed)
+            return failed;
+        if (ranges_gap(inode->stored, first) < end)
+            layout_changed(inode);
+        ranges_add(&inode->stored, block_start(first), block_end(end));
+    }
+    for (struct range *range = inode->zeroed; range != NULL; range = range->next)
+        for (off_t hole = block_end(range->from); (hole = ranges_gap(inode->blocks, hole)) < range->to; hole += BLOCK)
+            ranges_remove(&inode->stored, hole, hole + BLOCK);
+    ranges_move(&inode->dirty, into, from, to);
+    if (to > inode->durable_size) {
+        inode->durable_size = to;
+        layout_changed(inode);
+    }
+    return 0;
+}
+
+/* These bytes survive the power failure that is under way. */
+int keep(struct inode *inode, int fd, off_t from, off_t to) {
     int durable = durable_open(inode, O_RDWR | O_CREAT);
     if (durable < 0)
         return -errno;
-    int failed = 0;
-    for (struct range *range = inode->dirty; range != NULL && !failed; range = range->next)
-        failed = copy(fd, durable, range->from > inode->durable_size ? range->from : inode->durable_size,
-                      range->to < end ? range->to : end);
+    int failed = write_back(inode, fd, durable, from, to, &inode->kept);
     close(durable);
     return failed;
 }
@@ -295,14 +332,17 @@ int sync_file(struct inode *inode, int fd) {
     record("durable %lu 0 %jd", inode->id, (intmax_t)st.st_size);
     sync_attributes(inode, fd);
     inode->pending.written_out = 0;
-    if (inode->dirty == NULL && !inode->pending.resized && inode->durable_size == st.st_size)
+    ranges_assign(&inode->durably_reserved, inode->reserved);
+    if (inode->dirty == NULL && !inode->pending.resized && inode->durable_size == st.st_size) {
+        forget_ranges(inode);
         return 0;
+    }
     int durable = durable_open(inode, O_RDWR | O_CREAT);
     if (durable < 0)
         return -errno;
     int failed = sync_size(inode, durable);
-    for (struct range *range = inode->dirty; range != NULL && !failed; range = range->next)
-        failed = copy(fd, durable, range->from, range->to < st.st_size ? range->to : st.st_size);
+    if (!failed)
+        failed = write_back(inode, fd, durable, 0, st.st_size, NULL);
     if (!failed && ftruncate(durable, st.st_size) != 0)
         failed = -errno;
     close(durable);
@@ -313,7 +353,7 @@ int sync_file(struct inode *inode, int fd) {
     return failed;
 }
 
-/* Syncs only these bytes and the size that they need, as a write through O_SYNC does. The range stays marked, which is harmless. */
+/* Syncs only these bytes and the size that they need, as a write through O_SYNC does. */
 int sync_range(struct inode *inode, int fd, off_t from, off_t to) {
     record("durable %lu %jd %jd", inode->id, (intmax_t)from, (intmax_t)to);
     int durable = durable_open(inode, O_RDWR | O_CREAT);
@@ -321,10 +361,8 @@ int sync_range(struct inode *inode, int fd, off_t from, off_t to) {
         return -errno;
     int failed = sync_size(inode, durable);
     if (!failed)
-        failed = copy(fd, durable, from, to);
+        failed = write_back(inode, fd, durable, from, to, NULL);
     close(durable);
-    if (to > inode->durable_size)
-        inode->durable_size = to;
     return failed;
 }
 
@@ -332,6 +370,7 @@ void durable_entry(struct inode *dir, const char *name, struct inode *inode) {
     struct entry *entry = allocated(malloc(sizeof *entry));
     entry->name = allocated(strdup(name));
     entry->inode = inode;
+    entry->number = ++last_entry;
     entry->next = dir->entries;
     inode->names++;
     dir->entries = entry;
@@ -371,7 +410,7 @@ int sync_directory(struct inode *inode, int fd) {
 }
 
 static bool in_journal(const struct inode *inode) {
-    return inode->pending.resized || inode->pending.written_out > 0 || !inode->attributes_synced;
+    return inode->datasync_transaction == transaction || inode->pending.resized || inode->pending.written_out > 0 || !inode->attributes_synced;
 }
 
 /* On ext4, bytes that were appended within the last stored block reach the disk before a size that covers them. */
@@ -381,49 +420,48 @@ static int commit_file(struct inode *inode, int fd, off_t size) {
         return sync_file(inode, fd);
     sync_attributes(inode, fd);
     inode->pending.written_out = 0;
-    off_t block_end = (due.shortest + BLOCK - 1) / BLOCK * BLOCK;
-    int failed = due.resized ? sync_range(inode, fd, due.shortest, smaller(block_end, due.size)) : 0;
+    ranges_assign(&inode->durably_reserved, inode->reserved);
+    int failed = due.resized ? sync_range(inode, fd, due.shortest, smaller(block_end(due.shortest), due.size)) : 0;
+    for (struct range *range = inode->zeroed; range != NULL && range->from < inode->durable_size && !failed; range = range->next)
+        failed = sync_range(inode, fd, range->from, smaller(range->to, inode->durable_size));
+    ranges_assign(&inode->zeroed, NULL);
     return failed || due.written_out == 0 ? failed : sync_range(inode, fd, 0, due.written_out);
 }
 
-/* Commits the journal for a directory and all below it, and syncs the bytes of files too if asked. */
-static int sync_below(int fd, bool bytes) {
-    struct stat st;
-    int failed = fstat(fd, &st) != 0 ? -errno : sync_directory(inode_of(&st), fd);
-    int again = failed ? -1 : openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *dir = again < 0 ? NULL : fdopendir(again);
-    if (dir == NULL)
-        return failed ? failed : -errno;
-    for (struct dirent *at; !failed && (at = readdir(dir)) != NULL;) {
-        if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0
-            || fstatat(fd, at->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0
-            || !(S_ISDIR(st.st_mode) || (S_ISREG(st.st_mode) && (bytes || in_journal(inode_of(&st))))))
-            continue;
-        int child = openat(fd, at->d_name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-        if (child < 0) {
-            failed = -errno;
-        } else {
-            struct inode *inode = inode_of(&st);
-            failed = S_ISDIR(st.st_mode) ? sync_below(child, bytes) : bytes ? sync_file(inode, child) : commit_file(inode, child, st.st_size);
-            close(child);
-        }
-    }
-    closedir(dir);
+/* Commits what the journal holds of a file or directory, and syncs a file's bytes too if asked. */
+static int commit_found(const struct found *found, void *with_bytes) {
+    struct inode *inode = found->inode;
+    bool bytes = *(bool *)with_bytes;
+    if (!S_ISDIR(inode->mode) && !(S_ISREG(inode->mode) && (bytes || in_journal(inode))))
+        return 0;
+    int fd = found_open(found);
+    if (fd < 0)
+        return -errno;
+    int failed = S_ISDIR(inode->mode) ? sync_directory(inode, fd) : bytes ? sync_file(inode, fd) : commit_file(inode, fd, found->size);
+    close(fd);
     return failed;
 }
 
 /* What the journal takes along with a sync. */
 int commit_journal(void) {
-    if (strict || !journal_dirty)
+    if (strict)
         return 0;
-    int failed = sync_below(volatile_dir, false);
+    int failed = journal_dirty ? walk(commit_found, &(bool){false}) : 0;
+    transaction += !failed;
     journal_dirty = failed != 0;
     record("commit");
     return failed;
 }
 
+/* A sync of a file commits the journal only if that holds a change to this file. */
+int commit_for(const struct inode *inode, bool data_only) {
+    return (data_only ? inode->datasync_transaction : inode->sync_transaction) == transaction ? commit_journal() : 0;
+}
+
 int sync_everything(void) {
-    return sync_below(volatile_dir, true);
+    int failed = walk(commit_found, &(bool){true});
+    transaction += !failed;
+    return failed;
 }
 
 static void add_dirty(struct inode *inode, void *sum) {
@@ -438,46 +476,6 @@ off_t bytes_dirty(void) {
     off_t sum = 0;
     for_each_inode(add_dirty, &sum);
     return sum;
-}
-
-bool crosses_sector(const struct unsynced_write *write) {
-    return (write->from / SECTOR + 1) * SECTOR < write->to;
-}
-
-struct search {
-    struct inode *inode;
-    struct unsynced_write write;
-    bool also_new;
-};
-
-static void last_tearable(struct inode *inode, void *with) {
-    struct search *search = with;
-    if (inode->gone || (inode->names == 0 && !search->also_new))
-        return;
-    for (int i = 0; i < inode->write_count; i++)
-        if (crosses_sector(&inode->writes[i])
-            && (search->inode == NULL || inode->writes[i].number > search->write.number)) {
-            search->inode = inode;
-            search->write = inode->writes[i];
-        }
-}
-
-/* The file that has the last unsynced write of more than a sector and a durable name, and that write; NULL without any. */
-struct inode *tearable(struct unsynced_write *write) {
-    struct search search = {0};
-    for_each_inode(last_tearable, &search);
-    *write = search.write;
-    return search.inode;
-}
-
-/* A write to a new or truncated file can be torn only if the journal had stored the name or the truncation when the power failed. */
-int commit_before_tear(void) {
-    struct search search = {.also_new = true};
-    for_each_inode(last_tearable, &search);
-    if (search.inode == NULL || (search.inode->names > 0 && cut_bytes(search.inode) == 0))
-        return 0;
-    search.inode->pending.written_out = 0; /* The power fails before this is complete. */
-    return commit_journal();
 }
 
 int found_open(const struct found *found) {

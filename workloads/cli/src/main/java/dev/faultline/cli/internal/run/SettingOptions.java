@@ -141,7 +141,7 @@ final class SettingOptions {
                         Setting.TRAP,
                         "'EFFECT EVENT'",
                         "A fault that waits for a file call, as in 'kill first-write log.#'. The form is EFFECT[@NODE] CALL FILE [N] [first-start]."
-                                + " The effects are kill, lose, torn, lose-strict, eio, full and delay. The calls are create, first-write, write,"
+                                + " The effects are kill, lose, torn, reorder, lose-strict, eio, full and delay. The calls are create, first-write, write,"
                                 + " sync, resize, rename and delete.",
                         "'EFFECT everywhere' sweeps all crash points. 'during WHAT' in place of first-start repeats one trial of a sweep; WHAT is load, restart,"
                                 + " leader-change, lag-N, recovery or an action.",
