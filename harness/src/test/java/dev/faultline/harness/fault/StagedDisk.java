@@ -71,7 +71,8 @@ public final class StagedDisk {
         }
         int differing = readsTheSame || looksUntilWrite > 0 ? 0 : UNSYNCED;
         int kept = torn ? 512 : 0;
-        String bytes = "bytes\t/wal\t%d\t%d\t1\t%d\t%d\t%d\t0\t9000\t9000\n".formatted(differing, UNSYNCED - kept, kept, kept, torn ? 1 : 0);
+        String bytes = "bytes\t/wal\t%d\t%d\t1\t%d\t%d\t%d\t0\t9000\t9000\n"
+                .formatted(differing, UNSYNCED - kept, kept, kept, torn ? 1 : 0);
         return bytes + (torn && !readsTheSame ? "torn\twal\t0\t" + UNSYNCED + "\t512\n" : "");
     }
 

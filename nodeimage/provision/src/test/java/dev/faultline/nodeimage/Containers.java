@@ -58,7 +58,13 @@ final class Containers implements Nodes {
     }
 
     private String nodeThatMounts(String... options) {
-        Stream<String> common = Stream.of("--device=/dev/fuse", "--cap-add=SYS_ADMIN", "--security-opt=apparmor=unconfined", "--entrypoint=sleep", images.node(), LIFETIME);
+        Stream<String> common = Stream.of(
+                "--device=/dev/fuse",
+                "--cap-add=SYS_ADMIN",
+                "--security-opt=apparmor=unconfined",
+                "--entrypoint=sleep",
+                images.node(),
+                LIFETIME);
         return start(Stream.concat(Stream.of(options), common).toArray(String[]::new));
     }
 

@@ -78,7 +78,9 @@ class DiskComparisonIT {
                 mknod /dev/loop-control c 10 237 && for n in $(seq 0 255); do mknod /dev/loop$n b 7 $n; done \
                 && mkdir /ext4 /data/ext4 && truncate -s 16M /dev/shm/image && mkfs.ext4 -q /dev/shm/image \
                 && mount -o loop /dev/shm/image /ext4 && umount /ext4""");
-        Assumptions.assumeTrue(mounted.endsWith("exit 0"), "SKIPPED: ext4 cannot be mounted here, so the disk is not compared with it: " + mounted);
+        Assumptions.assumeTrue(
+                mounted.endsWith("exit 0"),
+                "SKIPPED: ext4 cannot be mounted here, so the disk is not compared with it: " + mounted);
         StringBuilder all = new StringBuilder();
         for (int seed = 1; seed <= 6; seed++) {
             String ours = on("perl /tmp/power-failures.pl /data/ext4 " + seed + " 12");

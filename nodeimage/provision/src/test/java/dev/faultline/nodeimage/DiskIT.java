@@ -120,7 +120,9 @@ class DiskIT {
         on("cd /data && mkdir -p a/d b && printf 1 > a/d/f && faultline-disk sync");
         assertThat(left("mv a/d b && sync b")).isEqualTo("./b/d/f 1");
         assertThat(left("mv b/d a && sync a")).isEqualTo("./a/d/f 1");
-        assertThat(left("mv a/d . && mv a d && sync d")).as("never below itself").isEqualTo("./a/d/f 1");
+        assertThat(left("mv a/d . && mv a d && sync d"))
+                .as("never below itself")
+                .isEqualTo("./a/d/f 1");
     }
 
     @Test
@@ -132,9 +134,11 @@ class DiskIT {
 
     @Test
     void a_full_disk_refuses_only_what_needs_a_new_block() {
-        on("cd /data && printf 1 > a && fallocate -l 8192 b && sync a b . && faultline-disk lose && faultline-disk full 0");
+        on(
+                "cd /data && printf 1 > a && fallocate -l 8192 b && sync a b . && faultline-disk lose && faultline-disk full 0");
         on("cd /data && printf 2 >> a && printf %08192d 0 1<> b && truncate -s 9000 sparse && sync a b");
-        for (String line : List.of("env printf 1 >> b", "env printf 1 1<> sparse", "env printf %05000d 0 >> a", "mkdir d")) {
+        for (String line :
+                List.of("env printf 1 >> b", "env printf 1 1<> sparse", "env printf %05000d 0 >> a", "mkdir d")) {
             assertThat(containers.tryOn(node, "cd /data && " + line)).contains("No space left on device");
         }
         assertThat(on("stat -c %s /data/a")).as("a short write").isEqualTo("4096");
@@ -153,18 +157,19 @@ class DiskIT {
     /** The files that many seeds leave after these lines. A page shows as its letter, or as _ if it has zeros. */
     private List<String> reordered(String synced, String unsynced) {
         return on("""
-                pages() { for p; do printf %%04096d 0 | tr 0 $p; done; }
+                pages() { for p; do printf %%-4096s $p; done; }
                 set -e; cd /data; faultline-disk journal
                 for seed in $(seq 60); do
                     rm -f *; %s; faultline-disk sync; %s; faultline-disk lose reorder $seed > /dev/null
-                    echo * $(cat * | tr '\\0' _ | fold -w 4096 | cut -c 1)
+                    echo * $(sed 's/\\x00\\{4096\\}/_ /g' *)
                 done""".formatted(synced, unsynced)).lines().toList();
     }
 
     @Test
     void any_subset_of_the_unsynced_pages_can_survive_but_never_all() {
         assertThat(reordered("pages a b > f; pages c > g", "pages A B 1<> f; pages C 1<> g"))
-                .containsOnly("f g a b c", "f g A b c", "f g a B c", "f g a b C", "f g A B c", "f g A b C", "f g a B C");
+                .containsOnly(
+                        "f g a b c", "f g A b c", "f g a B c", "f g a b C", "f g A B c", "f g A b C", "f g a B C");
     }
 
     @Test

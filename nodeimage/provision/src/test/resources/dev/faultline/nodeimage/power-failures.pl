@@ -20,11 +20,13 @@ sub files { grep { -f } glob '[abc] d/* marks/*' }
 sub mount { run "mount -o loop,commit=3600,noatime $image $top" }
 
 # Writes end at block boundaries. Within its last block, ext4 may commit the size of an append without the bytes, as "reorder" does.
+# No space is reserved beyond the end of a file, because ext4 gives that up when a write fails.
+# A hole is committed at once, because our disk would write back later writes to it with that commit, as ext4 may but need not.
 my %calls = (
     write => sub { my $skip = pick(0, 100); sysseek $_[0], blocks(3) + $skip, 0; syswrite $_[0], pick('a' .. 'z') x ($BLOCK - $skip) },
     truncate => sub { truncate $_[0], $BLOCK + blocks(4) },
     fallocate => sub { call 'fallocate', $_[0], 0, 0, (-s $_[0]) + $BLOCK },
-    reserve => sub { call 'fallocate', $_[0], 1, (-s $_[0]) + 0, $BLOCK },
+    punch => sub { call('fallocate', $_[0], 3, blocks(3), $BLOCK) and call 'fsync', opened('marks', O_RDONLY) },
     fsync => sub { call 'fsync', $_[0] },
     fdatasync => sub { call 'fdatasync', $_[0] },
     dirsync => sub { call 'fsync', opened('marks', O_RDONLY) },
@@ -41,11 +43,8 @@ sub step {
 }
 
 sub steps_on_full_disk {
-    for (1 .. 8) {
-        # A sync can free blocks that ext4 had set aside, so the disk is filled again each time.
-        run $image ? 'for i in 1 2; do dd if=/dev/zero bs=4k >> filler 2> /dev/null; sync filler; done' : 'faultline-disk full 0';
-        step(qw(write write write fdatasync fsync));
-    }
+    run $image ? 'for i in 1 2; do dd if=/dev/zero bs=4k >> filler 2> /dev/null; sync filler; done' : 'faultline-disk full 0';
+    step(qw(write write write fdatasync fsync)) for 1 .. 8;
     run $image ? 'rm filler' : 'faultline-disk clear';
     run 'sync -- ' . join ' ', files(), '.';
 }

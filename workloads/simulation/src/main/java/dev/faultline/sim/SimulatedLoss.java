@@ -47,7 +47,11 @@ final class SimulatedLoss implements Injection {
         this.field = field;
         this.world = cluster.world();
         this.fault = fault;
-        this.loss = switch (fault.shape()) { case "torn" -> PowerLoss.TEARING; case "reorder" -> PowerLoss.REORDERING; default -> PowerLoss.LOSING; };
+        this.loss = switch (fault.shape()) {
+            case "torn" -> PowerLoss.TEARING;
+            case "reorder" -> PowerLoss.REORDERING;
+            default -> PowerLoss.LOSING;
+        };
         this.victims = new Victims(field, cluster, fault.targets());
         crash();
         for (int i = 1; i < ATTEMPTS && !asAsked(); i++) {

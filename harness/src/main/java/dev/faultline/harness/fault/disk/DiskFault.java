@@ -50,7 +50,8 @@ public final class DiskFault implements FaultKind {
     /** The shapes of random faults. A system that syncs before it acknowledges loses no data under them. */
     private static final List<String> DRAWN = List.of("lose", "torn", "slow", "eio", "full");
 
-    static final List<String> SHAPES = List.of("lose", "torn", "slow", "eio", "full", "lie", "flip", "truncate", "reorder");
+    static final List<String> SHAPES =
+            List.of("lose", "torn", "slow", "eio", "full", "lie", "flip", "truncate", "reorder");
 
     private static final List<Integer> SLOW_MILLIS = List.of(20, 40, 60);
     private static final int MILLIS_MAX = 60_000;

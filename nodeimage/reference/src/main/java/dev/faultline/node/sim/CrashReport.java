@@ -21,7 +21,7 @@ public record CrashReport(int node, long incarnation, List<FileLoss> files, List
      * The data lost from one file.
      *
      * @param changes the number of unsynced writes and truncations
-     * @param kept how many of them, from the oldest on, survived intact
+     * @param kept how many of them survived intact: the oldest, unless the power failure reordered them
      * @param sizeBefore the size in bytes before the crash
      * @param sizeAfter the size after the crash
      * @param tornOffset the start of a torn write, whose bytes may now have any value

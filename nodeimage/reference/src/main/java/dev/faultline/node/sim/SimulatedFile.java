@@ -140,10 +140,13 @@ final class SimulatedFile {
         boolean tears = loss == PowerLoss.TEARING;
         int[] torn = {0, 0};
         if (loss == PowerLoss.REORDERING) {
-            int end = kept;
+            int first = kept;
+            int end = first;
             for (; end < changes.size() && changes.get(end) instanceof Append append; end++) {
-                if (end == kept || dice.nextBoolean()) {
+                if (end == first || dice.nextBoolean()) {
                     holes.add(new int[] {append.before, append.after});
+                } else {
+                    kept++;
                 }
             }
             unsynced.cutTo(end);

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param tornOf the full length of the torn write
  * @param details one sentence for each file and each name, with what was kept and dropped
  */
-public record Loss(long bytes, long differing, int files, int names, long tornBytes, long tornOf, List<String> details) {
+public record Loss(
+        long bytes, long differing, int files, int names, long tornBytes, long tornOf, List<String> details) {
     public static final Loss NONE = new Loss(0, 0, 0, 0, 0, 0);
 
     /** The measurement by which a simulated disk says whether it tore a write. */
@@ -123,7 +124,9 @@ public record Loss(long bytes, long differing, int files, int names, long tornBy
                 TORN_KEPT,
                 tornBytes,
                 TORN_WRITTEN,
-                tornOf, DETAILS, details);
+                tornOf,
+                DETAILS,
+                details);
     }
 
     @Override
@@ -140,6 +143,6 @@ public record Loss(long bytes, long differing, int files, int names, long tornBy
                         : " and " + names + " unsynced " + (names == 1 ? "change" : "changes")
                                 + " to directory entries")
                 + (tornOf == 0 ? "" : ", except for " + tornBytes + " of the " + tornOf + " bytes of one torn write")
- + (shown == 0 ? "" : " [" + String.join("; ", details.subList(0, shown)) + more + "]");
+                + (shown == 0 ? "" : " [" + String.join("; ", details.subList(0, shown)) + more + "]");
     }
 }

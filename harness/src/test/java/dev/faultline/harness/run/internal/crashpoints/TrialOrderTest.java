@@ -56,7 +56,7 @@ class TrialOrderTest {
                 .toArray(Point[]::new);
         List<ProvokedTrap> traps = traps(List.of(TrapEffect.values()), points);
 
-        assertThat(traps.subList(0, 7)).extracting(ProvokedTrap::effect).containsOnly(TrapEffect.values());
+        assertThat(traps.subList(0, 8)).extracting(ProvokedTrap::effect).containsOnly(TrapEffect.values());
         assertThat(traps)
                 .filteredOn(trap -> trap.effect() == TrapEffect.TORN)
                 .hasSize(20)
