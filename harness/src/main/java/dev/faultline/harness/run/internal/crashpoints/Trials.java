@@ -265,7 +265,7 @@ final class Trials {
         List<TrapEffect> effects =
                 latest.stream().map(attempt -> attempt.trap.effect()).toList();
         Boolean wanted = effects.contains(TrapEffect.LOSE_STRICT);
-        if ((wanted || effects.contains(TrapEffect.LOSE) || effects.contains(TrapEffect.TORN))
+        if (effects.stream().anyMatch(effect -> effect.crashes() && effect != TrapEffect.KILL)
                 && !wanted.equals(strict.getOrDefault(node, beganStrict))) {
             strict.put(node, wanted);
             disk(node).command("sync");
