@@ -73,7 +73,7 @@ record CrashImage(DiskRecording disk, int sync, BitSet kept, int torn, long torn
         return keeping(more);
     }
 
-    private CrashImage keeping(BitSet more) {
+    CrashImage keeping(BitSet more) {
         return new CrashImage(disk, sync, more, torn >= 0 && more.get(torn) ? -1 : torn, tornAt);
     }
 

@@ -107,7 +107,8 @@ public final class CrashImageDrill implements Participant {
                     stopped,
                     test.recoveryTime(),
                     true);
-            ImageSearch search = new ImageSearch(disk, check, (image, result) -> keep(field, check, image, result));
+            ImageSearch search =
+                    new ImageSearch(disk, check, (diagnosis, result) -> keep(field, check, diagnosis, result));
             try {
                 if (disk.hasAttributes()) {
                     throw new IllegalStateException("the server uses extended attributes, which images lack");
@@ -145,7 +146,8 @@ public final class CrashImageDrill implements Participant {
     }
 
     /** The archive and the script may hold secrets, so they lie among the captures, which are never passed on with a run. */
-    private void keep(Field field, ImageCheck check, CrashImage image, Result result) {
+    private void keep(Field field, ImageCheck check, ImageDiagnosis diagnosis, Result result) {
+        CrashImage image = diagnosis.image();
         String name = "crash-image-" + (failures.size() + 1);
         Path archive = folder.captures().resolve(name + ".tar.gz");
         Path script = folder.captures().resolve(name + ".sh");
@@ -163,7 +165,6 @@ public final class CrashImageDrill implements Participant {
         } catch (IOException | RuntimeException e) {
             LOG.warn("the crash image could not be kept", e);
         }
-        ImageDiagnosis diagnosis = new ImageDiagnosis(image);
         long toHistory = check.offset().min() - origin;
         failures.add(new Failure(
                 result.kind() == ImageCheck.Kind.VIOLATED

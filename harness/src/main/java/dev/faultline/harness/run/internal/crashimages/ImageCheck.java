@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * Starts the server on an image, reads, and runs the workload's checker.
@@ -39,6 +40,7 @@ record ImageCheck(
         BooleanSupplier stopped,
         Duration limit,
         boolean patient) {
+    private static final Pattern ERROR = Pattern.compile("(?i)\\b(error|fatal|panic)\\b[^.]");
     private static final int PATIENT_STARTS = 3;
     private static final Duration STALE_MAX = Duration.ofSeconds(3);
     private static final Duration PACE = Duration.ofMillis(50);
@@ -120,8 +122,13 @@ record ImageCheck(
     }
 
     private Result exit() {
-        return new Result(
-                Kind.EXITED, "the server exits with code " + server.status().exitCode());
+        ImageServer.Status status = server.status();
+        String line = status.log().stream()
+                .reduce((earlier, later) ->
+                        ERROR.matcher(earlier).find() && !ERROR.matcher(later).find() ? earlier : later)
+                .map(last -> ": " + Excerpts.line(Secrets.mask(last)))
+                .orElse("");
+        return new Result(Kind.EXITED, "the server exits with code " + status.exitCode() + line);
     }
 
     /** The client goes second, because some servers tidy up their files when the last connection closes. */

@@ -16,8 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Says which changes a failing image has lost, and which later ones it has kept. */
-record ImageDiagnosis(CrashImage image) {
+/**
+ * Says which changes a failing image has lost.
+ *
+ * @param overtaking a later change that survived, and without which the loss does no harm; -1 if none is known
+ */
+record ImageDiagnosis(CrashImage image, int overtaking) {
     private static final int CHANGES_NAMED = 3;
     private static final int CALLS_SHOWN = 12;
 
@@ -55,6 +59,27 @@ record ImageDiagnosis(CrashImage image) {
         return end > image.position() ? image : image.withAllBefore(end);
     }
 
+    /** Bisects the unsynced changes that were kept after the first lost one, for the earliest with which the image fails. */
+    static ImageDiagnosis of(CrashImage image, Predicate<CrashImage> fails) {
+        int firstLost = image.kept().nextClearBit(0);
+        int[] later = image.kept().stream()
+                .filter(index -> index > firstLost && image.disk().durableBy(index) >= image.sync())
+                .toArray();
+        int passing = -1;
+        int failing = later.length;
+        while (failing - passing > 1) {
+            int middle = (passing + failing) / 2;
+            BitSet fewer = (BitSet) image.kept().clone();
+            IntStream.of(later).skip(middle).forEach(fewer::clear);
+            if (fails.test(image.keeping(fewer))) {
+                failing = middle;
+            } else {
+                passing = middle;
+            }
+        }
+        return new ImageDiagnosis(image, failing == 0 ? -1 : later[failing - 1]);
+    }
+
     /** Equal for failures with the same kinds of lost changes. */
     String key() {
         return image.lost().stream()
@@ -70,12 +95,11 @@ record ImageDiagnosis(CrashImage image) {
         if (lost.isEmpty()) {
             return "dropped: nothing that had reached the file system";
         }
-        List<Integer> later = keptLater();
         List<Integer> dropped =
                 lost.stream().filter(index -> index != image.torn()).toList();
         List<String> parts = new ArrayList<>();
-        if (!later.isEmpty()) {
-            parts.add("kept: " + list(later));
+        if (overtaking >= 0) {
+            parts.add("kept: " + text(overtaking));
         }
         if (image.torn() >= 0) {
             parts.add("torn: " + text(image.torn()));
@@ -83,17 +107,12 @@ record ImageDiagnosis(CrashImage image) {
         if (!dropped.isEmpty()) {
             parts.add("dropped: " + list(dropped));
         }
-        if (!later.isEmpty()) {
+        if (overtaking >= 0) {
             boolean otherSync = image.disk().syncs.stream()
-                    .anyMatch(sync -> sync.position() > lost.get(0) && sync.position() <= later.get(0));
+                    .anyMatch(sync -> sync.position() > lost.get(0) && sync.position() <= overtaking);
             parts.add(otherSync ? "no sync between them covered the lost change" : "no sync between them");
         }
         return String.join("; ", parts);
-    }
-
-    private List<Integer> keptLater() {
-        int firstLost = image.kept().nextClearBit(0);
-        return image.kept().stream().filter(index -> index > firstLost).boxed().toList();
     }
 
     private String list(List<Integer> changes) {
@@ -103,13 +122,15 @@ record ImageDiagnosis(CrashImage image) {
 
     private String text(int index) {
         long stored = image.tornAt() - change(index).from();
-        if (index != image.torn()
-                && !image.kept().get(index)
-                && image.disk().isWithinWrite(index)
-                && image.kept().get(index - 1)
-                && change(index - 1).to() == change(index).from()) {
-            return change(index).text() + " (but not the "
-                    + (change(index).from() - change(index - 1).from()) + " bytes before them)";
+        FileChange before =
+                index > 0 && image.disk().isWithinWrite(index) && image.kept().get(index - 1)
+                        ? change(index - 1)
+                        : null;
+        if (state(index) == State.DROPPED
+                && before != null
+                && before.inode() == change(index).inode()
+                && before.to() == change(index).from()) {
+            return change(index).text() + " (but not the " + (before.to() - before.from()) + " bytes before them)";
         }
         return change(index).text()
                 + (index != image.torn() ? "" : stored == 0 ? ", appended as zeros" : ", cut after " + stored);
@@ -123,7 +144,7 @@ record ImageDiagnosis(CrashImage image) {
                 new TreeSet<>(IntStream.range(first, image.position()).boxed().toList());
         Stream.concat(
                         image.lost().stream().limit(CHANGES_NAMED),
-                        keptLater().stream().limit(CHANGES_NAMED))
+                        Stream.of(overtaking).filter(index -> index >= 0))
                 .forEach(shown::add);
         List<Call> calls = new ArrayList<>();
         for (int index : shown) {

@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.internal.crashimages;
 
-import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.crashimages.ImageCandidates.Candidate;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +43,7 @@ final class ImageSearch {
     private final ImageCheck patient;
     private final Clock clock;
     private final List<String> shapes;
-    private final BiConsumer<CrashImage, Result> onFailure;
+    private final BiConsumer<ImageDiagnosis, Result> onFailure;
     private final Map<Subject, Counts> coverage = new TreeMap<>(
             Comparator.comparing(Subject::file).thenComparing(Subject::call).thenComparing(Subject::shape));
 
@@ -64,7 +64,7 @@ final class ImageSearch {
         int failed;
     }
 
-    ImageSearch(DiskRecording disk, ImageCheck patient, BiConsumer<CrashImage, Result> onFailure) {
+    ImageSearch(DiskRecording disk, ImageCheck patient, BiConsumer<ImageDiagnosis, Result> onFailure) {
         this.disk = disk;
         this.patient = patient;
         this.clock = patient.clock();
@@ -109,11 +109,7 @@ final class ImageSearch {
         Result result = patient.check(CrashImage.durable(disk, 0), false);
         if (result.failed()) {
             throw new IllegalStateException(
-                    "even on a copy of the synced files from before the load, " + result.summary()
-                            + result.log().stream()
-                                    .reduce((first, last) -> last)
-                                    .map(line -> " (log: " + Excerpts.line(Secrets.mask(line)) + ")")
-                                    .orElse(""));
+                    "even on a copy of the synced files from before the load, " + result.summary());
         }
         hurriedLimit = HURRIED_MIN.plusNanos(SLOWDOWN * (clock.nanos() - began));
     }
@@ -154,10 +150,12 @@ final class ImageSearch {
     /** The patient check may take the whole recovery time, so it is made on the smallest image first. */
     private Kind examine(CrashImage image, Result suspicion) {
         long end = clock.nanos() + TO_MINIMIZE.toNanos();
+        Predicate<CrashImage> fails =
+                other -> hurried().check(other, suspicion.second()).kind() == suspicion.kind();
         CrashImage smallest = ImageDiagnosis.minimize(
                 image,
                 shapes,
-                smaller -> hurried().check(smaller, suspicion.second()).kind() == suspicion.kind(),
+                fails,
                 () -> clock.nanos() < end && !patient.stopped().getAsBoolean());
         if (failures.contains(key(smallest, suspicion))) {
             return suspicion.kind();
@@ -172,10 +170,10 @@ final class ImageSearch {
             unrepeated += suspicion.kind() == Kind.VIOLATED || suspicion.kind() == Kind.EXITED ? 1 : 0;
         } else if (result.kind() == Kind.SILENT
                 || (result.kind() == Kind.REFUSED && hurriedLimit.compareTo(patient.limit()) > 0)) {
-            doubts.add("on a crash image, " + result.summary() + "; " + new ImageDiagnosis(smallest).text());
+            doubts.add("on a crash image, " + result.summary() + "; " + new ImageDiagnosis(smallest, -1).text());
             return Kind.SILENT;
         } else if (failures.add(key(smallest, result))) {
-            onFailure.accept(smallest, result);
+            onFailure.accept(ImageDiagnosis.of(smallest, fails), result);
         }
         return result.kind();
     }
@@ -183,7 +181,7 @@ final class ImageSearch {
     static String key(CrashImage image, Result result) {
         return (result.kind() == Kind.VIOLATED ? "wrong data" : "no service")
                 + (result.second() ? " one restart later" : "")
-                + (image.lost().isEmpty() ? "" : " after " + new ImageDiagnosis(image).key());
+                + (image.lost().isEmpty() ? "" : " after " + new ImageDiagnosis(image, -1).key());
     }
 
     private int distinct() {

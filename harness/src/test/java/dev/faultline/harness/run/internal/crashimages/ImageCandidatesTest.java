@@ -123,8 +123,9 @@ class ImageCandidatesTest {
 
     @Test
     void the_diagnosis_names_only_the_change_whose_loss_matters() {
-        DiskRecording disk =
-                recording("write 2 20000 20008 0;write 2 30000 30008 0;write 2 8208 8224 0;write 2 0 8 0;" + SYNC);
+        DiskRecording disk = recording(
+                "write 2 20000 20008 0;write 2 30000 30008 0;write 2 8208 8224 0;write 2 0 8 0;write 2 40000 40008 0;"
+                        + SYNC);
 
         CrashImage smallest = ImageDiagnosis.minimize(
                 CrashImage.durable(disk, 1).with(List.of(5)),
@@ -132,18 +133,22 @@ class ImageCandidatesTest {
                 image -> !image.kept().get(4),
                 () -> true);
 
-        assertThat(new ImageDiagnosis(smallest).text())
+        ImageDiagnosis diagnosis =
+                ImageDiagnosis.of(smallest, image -> image.kept().get(5));
+
+        assertThat(ImageDiagnosis.of(smallest, image -> true).text()).isEqualTo("dropped: 16 bytes at 8208 of db");
+        assertThat(diagnosis.text())
                 .isEqualTo("kept: 8 bytes at 0 of db; dropped: 16 bytes at 8208 of db; no sync between them");
-        assertThat(new ImageDiagnosis(smallest).calls(0))
+        assertThat(diagnosis.calls(0))
                 .extracting(Call::state)
-                .containsExactly(State.KEPT, State.KEPT, State.DROPPED, State.KEPT, State.DROPPED);
+                .containsExactly(State.KEPT, State.KEPT, State.DROPPED, State.KEPT, State.KEPT, State.DROPPED);
         assertThat(ImageDiagnosis.minimize(
                                 CrashImage.durable(disk, 1),
                                 List.of("lose"),
                                 image -> !image.kept().get(4),
                                 () -> true)
                         .lost())
-                .containsExactly(4, 5);
+                .containsExactly(4, 5, 6);
     }
 
     @Test
