@@ -27,7 +27,7 @@ public final class CrashImagePicture {
 
     /** The script that starts the server on the image, wherever the run has been moved; empty if the image was not kept. */
     public static Optional<Path> startScript(Failure failure, RunFolder run) {
-        return Optional.ofNullable(failure.image()).map(image -> run.path().resolve(image.replace(".tar.gz", ".sh")));
+        return Optional.ofNullable(failure.script()).map(run.path()::resolve);
     }
 
     static Picture of(Failure failure, RunFolder run) {

@@ -29,7 +29,7 @@ final class DiskRecording {
     private final List<Integer> durableBy = new ArrayList<>();
     private final BitSet withinWrite = new BitSet();
 
-    /** Writes that ext4 completes before the next entry of its journal. */
+    /** Writes that ext4 completes before it commits its journal again. */
     private final List<Integer> ordered = new ArrayList<>();
 
     private int lastEntry = -1;
@@ -114,11 +114,13 @@ final class DiskRecording {
             boolean appends = to > inode.size;
             boolean journaled = !strict && (appends || !inode.allocated.get(page));
             List<Integer> ofPage = inode.dirtyPages.computeIfAbsent(page, any -> new ArrayList<>());
-            List<Integer> needs = pending(List.of(
-                    journaled ? lastEntry : inode.lastEntry, ofPage.isEmpty() ? -1 : ofPage.get(ofPage.size() - 1)));
+            ordered.removeIf(write -> !isPending(write));
+            List<Integer> needs = new ArrayList<>(journaled ? ordered : List.of());
+            needs.add(journaled ? lastEntry : inode.lastEntry);
+            needs.add(ofPage.isEmpty() ? -1 : ofPage.get(ofPage.size() - 1));
             long source = Long.parseLong(words[5]) + from - start;
-            inode.lastWrite =
-                    add(new FileChange(nanos, "write", id, inode.path, from, to, source, appends, List.of(), needs));
+            inode.lastWrite = add(new FileChange(
+                    nanos, "write", id, inode.path, from, to, source, appends, List.of(), pending(needs)));
             ofPage.add(inode.lastWrite);
             inode.allocated.set(page);
             inode.size = Math.max(inode.size, to);

@@ -100,7 +100,7 @@ final class ImageFiles {
             return;
         }
         content.path = path;
-        String status = image.disk().status(inode, image.kept().length());
+        String status = image.disk().status(inode, image.position());
         commands.append("entry " + path + " " + content.size + " " + content.modified + " " + status + "\n");
         for (Extent extent : content.extents) {
             commands.append("copy " + extent.from + " " + extent.source + " " + (extent.to - extent.from) + "\n");

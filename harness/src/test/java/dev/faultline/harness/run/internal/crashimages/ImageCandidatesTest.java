@@ -103,11 +103,11 @@ class ImageCandidatesTest {
     }
 
     @Test
-    void a_rewritten_and_closed_file_survives_with_every_later_name() {
-        DiskRecording disk = recording("resize 2 0;write 2 0 8 0;ordered 2;rename 1 2 new 1 0 db");
+    void a_rewritten_and_closed_file_survives_with_every_later_size_and_name() {
+        DiskRecording disk = recording("resize 2 0;write 2 0 8 0;ordered 2;write 3 0 8 8;rename 1 2 new 1 0 db");
 
         assertThat(images(disk, ALL))
-                .filteredOn(image -> image.kept().get(4))
+                .filteredOn(image -> image.kept().length() > 4)
                 .isNotEmpty()
                 .allMatch(image -> image.kept().get(3));
     }
