@@ -33,17 +33,19 @@ class LookAlikeImagesIT {
     void a_sound_stack_is_valid_and_its_faults_are_proved(String stack, int seconds, String faults) throws Exception {
         Harness run = validRun(
                 STACKS.resolve(stack + ".yaml"),
-                "--fault-interval 1s --fault-hold 3s --time-limit " + seconds + " --faults " + faults);
+                "--rate 10 --fault-interval 1s --fault-hold 3s --time-limit " + seconds + " --faults " + faults);
 
         assertThat(run.faults().faults())
                 .hasSizeGreaterThanOrEqualTo(faults.split(",").length)
                 .allMatch(fault -> fault.proof() != null && fault.proof().proved());
     }
 
+    /** At this rate, its log needs several new blocks during the fault. */
     @Test
     void a_redis_replica_may_stop_when_its_disk_is_full() throws Exception {
         Harness run = validRun(
-                STACKS.resolve("redis.yaml"), "--fault-interval 4s --time-limit 14 --faults disk:full@replica");
+                STACKS.resolve("redis.yaml"),
+                "--rate 200 --fault-interval 4s --time-limit 14 --faults disk:full@replica");
 
         assertThat(run.storedText()).contains("REDIS BUG REPORT START", "unable to write command to disk");
     }
@@ -51,7 +53,7 @@ class LookAlikeImagesIT {
     /** The setup step fails if it runs before the real server listens. */
     @Test
     void a_temporary_server_on_loopback_is_waited_out() throws Exception {
-        Harness run = validRun(STACKS.resolve("loopback-first.yaml"), "--time-limit 3 --faults none");
+        Harness run = validRun(STACKS.resolve("loopback-first.yaml"), "--rate 10 --time-limit 3 --faults none");
 
         assertThat(run.verdict().sentence()).containsPattern("^(\\d+) of \\1 operations succeeded");
         assertThat(Json.read(run.folder().test(), TestRecord.class)
@@ -65,7 +67,7 @@ class LookAlikeImagesIT {
         Harness run = Harness.start(
                 results,
                 Map.of("BASE", Containers.baseImage()),
-                ("run --workload set --rate 10 --seed 1 --system " + file + " " + options).split(" "));
+                ("run --workload set --seed 1 --system " + file + " " + options).split(" "));
         assertThat(run.exitCode()).as(run.output()).isZero();
         return run;
     }
